@@ -17,6 +17,7 @@ import io.fencegate.codecs.wire.DescribeJournalsEncoder;
 import io.fencegate.codecs.wire.DescribeKeysEncoder;
 import io.fencegate.codecs.wire.DescribeLastEndEncoder;
 import io.fencegate.codecs.wire.DescribeLimitsEncoder;
+import io.fencegate.codecs.wire.DetachEncoder;
 import io.fencegate.codecs.wire.ListLeasesEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.RaiseFloorEncoder;
@@ -60,6 +61,16 @@ public final class CommandPublisher {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encode(command);
         SchemaHistory.COMMANDS.stamp(buffer);
         return sink.offer(buffer, 0, length) > 0;
+    }
+
+    /** Like {@link #send}, for a {@code Detach}. Any request ID but 0 would also mark the session as shared. */
+    boolean sendDetach(final long clientId, final CommandOutlet sink) {
+        new DetachEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .clientId(clientId)
+                .requestId(0);
+        SchemaHistory.COMMANDS.stamp(buffer);
+        return sink.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + DetachEncoder.BLOCK_LENGTH) > 0;
     }
 
     private int encode(final LeaseCommand command) {

@@ -179,6 +179,19 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
         }
     }
 
+    /**
+     * Makes the sequencer skip a client's waits until one is repeated. The command is sent once, and may be lost.
+     *
+     * @return false if it was not sent, as below feature level 7
+     */
+    public boolean tryDetach(final long clientId) {
+        final boolean isSent = connection.checkSharedSessions() && publisher.sendDetach(clientId, connection);
+        if (isSent) {
+            connection.flush();
+        }
+        return isSent;
+    }
+
     @Override
     public long epoch() {
         return connection.isConnected() ? connection.epoch() : DISCONNECTED;

@@ -25,6 +25,7 @@ final class RepeatableAcquireCall extends Call<AcquireStatus> {
 
     private final RequestKey key;
     private final LeaseMachine lease;
+    private final boolean isPoll;
     private final boolean blocksToEnd;
     private final long blockEndNs;
 
@@ -54,6 +55,7 @@ final class RepeatableAcquireCall extends Call<AcquireStatus> {
         session.requests.remove(key, SUPERSEDED);
         session.requests.onStarted(key, this);
         mayBeQueued = waitMs > 0;
+        isPoll = blockMs == 0;
         blocksToEnd = blockMs == Long.MAX_VALUE;
         blockEndNs = startNs + TimeUnit.MILLISECONDS.toNanos(Math.min(blockMs, waitMs));
         deadlineNs = blockEndNs + context.callTimeoutNs;
@@ -145,6 +147,7 @@ final class RepeatableAcquireCall extends Call<AcquireStatus> {
         if (open != null) {
             open.abandon();
         }
-        session.requests.onEnded(key, mayBeQueued);
+        // A caller that polls may connect for each call, and would starve if it were skipped in between.
+        session.requests.onEnded(key, isPoll ? session.background : scope, mayBeQueued);
     }
 }

@@ -1,11 +1,16 @@
 package io.fencegate.proxy.engine;
 
+import java.util.HashSet;
+import java.util.Set;
+
 /** On whose behalf calls run: a connection, or the proxy itself. Once it is closed, they report no results. */
 final class Scope {
     Session session;
 
     /** The token of the lease that it has released last, or 0. */
     long tokenReleased;
+
+    private final Set<Task> wokenOnClose = new HashSet<>();
 
     /** The call in progress, or null. Writes are not tracked: their writer drops them by itself. */
     private Call<?> current;
@@ -28,12 +33,26 @@ final class Scope {
         }
     }
 
+    /** Wakes a task when this scope closes, or at once if it is closed. */
+    void wakeOnClose(final Task task) {
+        if (isClosed) {
+            task.wake();
+        } else {
+            wokenOnClose.add(task);
+        }
+    }
+
+    void cancelWakeOnClose(final Task task) {
+        wokenOnClose.remove(task);
+    }
+
     boolean isClosed() {
         return isClosed;
     }
 
     void close() {
         isClosed = true;
+        wokenOnClose.forEach(Task::wake);
         if (current != null) {
             current.abandon();
         }

@@ -97,6 +97,16 @@ final class Session {
         }
     }
 
+    /** See {@link SequencerLink#tryDetach}. */
+    boolean tryDetach(final long clientId) {
+        final boolean isOutermost = thread.enter();
+        try {
+            return sequencer.tryDetach(clientId);
+        } finally {
+            thread.exit(isOutermost);
+        }
+    }
+
     /** Whether it has no session with the sequencer, which has refused its last login. */
     boolean isRefused() {
         final LoginRefusedException refused = sequencer.loginRefusal();

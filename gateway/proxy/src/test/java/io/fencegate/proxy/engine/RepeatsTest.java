@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands that are sent again, at the same proxy or at another. */
 @Tag("system")
@@ -62,6 +64,26 @@ class RepeatsTest {
         return connection.acquire(name, WAIT_MS, id, 0).value().queuePosition();
     }
 
+    /** Queues {@link #request} first, on a connection that then closes: during the call, or else after its reply. */
+    private void queueAndDisconnect(final long blockMs) {
+        final TestConnection waiter = backends.connect(first);
+        final Reply<AcquireStatus> reply = waiter.acquire(name, WAIT_MS, request, blockMs);
+        if (blockMs != TO_END) {
+            assertEquals(1, reply.value().queuePosition());
+        }
+        here.awaitWaiters(name, 1);
+        waiter.caller().close();
+    }
+
+    /** Queues a second waiter, releases the lock, and returns whether that waiter has got it. */
+    private boolean isFirstWaiterSkipped(final String ticket) {
+        final RequestId later = newRequest();
+        assertEquals(2, position(here, later));
+        here.release(ticket).value();
+        here.awaitWaiters(name, 1);
+        return here.acquire(name, WAIT_MS, later, 0).value().lease() != null;
+    }
+
     @Test
     void anAcquireReturnsItsGrantUntilTheLeaseEnds() {
         final Acquired lease = tryLock(here, request).value().lease();
@@ -91,6 +113,47 @@ class RepeatsTest {
         assertEquals(lease.token(), here.holder(name).value().token());
         assertTrue(here.holder(name).value().remainingMs() > WAIT_MS / 2);
         assertEquals(1, position(here, later));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, TO_END})
+    void aDisconnectedWaiterIsSkippedAndKeepsItsPlace(final long blockMs) {
+        final String ticket = here.lock(name);
+        queueAndDisconnect(blockMs);
+        assertTrue(isFirstWaiterSkipped(ticket));
+        assertEquals(2, position(here, newRequest()));
+        assertEquals(1, position(here, request));
+    }
+
+    @Test
+    void aRepeatAttachesAWaiterAgain() {
+        final String ticket = here.lock(name);
+        // After these two, the proxy responds to repeats without the sequencer.
+        position(here, request);
+        position(here, request);
+        queueAndDisconnect(TO_END);
+        here.awaitWaiters(name, 1);
+        assertEquals(1, position(here, request));
+        assertFalse(isFirstWaiterSkipped(ticket));
+    }
+
+    @Test
+    void aWaiterThatPollsNeedsNoConnection() {
+        final String ticket = here.lock(name);
+        queueAndDisconnect(0);
+        assertFalse(isFirstWaiterSkipped(ticket));
+    }
+
+    @Test
+    void aConnectedWaiterIsNotDetachedWithAnotherOfItsId() {
+        final String ticket = here.lock(name);
+        final String other = name + "/other";
+        here.lock(other);
+        here.acquire(name, WAIT_MS, request, 1).value();
+        final TestConnection closing = backends.connect(first);
+        closing.acquire(other, WAIT_MS, request, 1).value();
+        closing.caller().close();
+        assertFalse(isFirstWaiterSkipped(ticket));
     }
 
     @Test
