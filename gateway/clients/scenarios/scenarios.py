@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import quote
 
-from client import KINDS, TIMEOUT, Client
+from client import KINDS, TIMEOUT, Client, Failed
 from servers import SECRET, Relay, Servers, until
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -224,6 +224,21 @@ def lost_reply_to_each_command(run: Run) -> None:
 
 
 @scenario
+def killed_waiter(run: Run) -> None:
+    holder, killed, later, name = run.client(), run.client(), run.client(), run.name
+    holder.call("lock", name)
+    killed.start("lock", name)
+    run.await_waiters(1)
+    acquire = later.start("lock", name)
+    run.await_waiters(2)
+    killed.kill()
+    equal(holder.error("lock", name, timeout=0.2), "LockTaken")
+    holder.call("release", name)
+    successor = holder.call("holder", name)
+    equal(later.result(acquire), successor)
+
+
+@scenario
 def cancelled_waiter(run: Run) -> None:
     holder, waiter, name = run.client(), run.client(), run.name
     holder.call("lock", name)
@@ -343,6 +358,26 @@ def tls_and_logins(run: Run) -> None:
         f"tcp://{login}127.0.0.1:{run.servers.port}?ca={certificate}": "Other",
     }.items():
         equal((url, client.error("connect", url=f"fencegate+{url}")), (url, error))
+
+
+@scenario
+def invalid_url_parameters(run: Run) -> None:
+    client, host = run.client(""), f"127.0.0.1:{run.servers.port}"
+    for url, wanted in {
+        f"{host}?order=Listed": "order must be random or listed",
+        f"alice:hidden@{host}?oder=listed": "Unknown URL parameter 'oder'",
+        f"{host}?order": "order has no value",
+        f"{host}?order=": "order has no value",
+        f"{host}?ttl=1s&ttl=2s": "ttl is given twice",
+        f"alice:a?hidden&b@{host}": "write ? in a secret as %3F",
+    }.items():
+        message = "no failure"
+        try:
+            client.call("connect", url=f"fencegate+tcp://{url}")
+        except Failed as failed:
+            message = failed.args[1]
+        assert wanted in message, message
+        assert "hidden" not in message, message
 
 
 @scenario

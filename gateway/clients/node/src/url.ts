@@ -30,14 +30,7 @@ export function parse(url = process.env.FENCEGATE_URL || "fencegate+tcp://127.0.
   if (hosts === undefined) {
     throw new TypeError(`The URL must name a proxy, as in ${SYNTAX}`);
   }
-  const parameters = new Map<string, string>();
-  for (const pair of query.split("&").filter(Boolean)) {
-    const [, key = "", value] = /^([^=]*)=(.+)$/.exec(pair) ?? [];
-    if (!PARAMETERS.includes(key) || parameters.has(key) || value === undefined) {
-      throw new TypeError(`A URL parameter is unknown, repeated or empty; they are ${PARAMETERS.join(", ")}`);
-    }
-    parameters.set(key, decodeURIComponent(value));
-  }
+  const parameters = parametersOf(query);
   const files = [...parameters].filter(([key]) => TLS_PARAMETERS.includes(key));
   if (files[0] && scheme === "tcp") {
     throw new TypeError(`The URL parameter ${files[0][0]} needs fencegate+tls://`);
@@ -54,6 +47,26 @@ export function parse(url = process.env.FENCEGATE_URL || "fencegate+tcp://127.0.
     ttlMs: millisecondsOf("ttl", parameters.get("ttl") ?? "30s", 50),
     timeoutMs: millisecondsOf("timeout", parameters.get("timeout") ?? "10s", 100),
   };
+}
+
+function parametersOf(query: string): Map<string, string> {
+  const parameters = new Map<string, string>();
+  for (const pair of query.split("&").filter(Boolean)) {
+    const [, key = "", value] = /^([^=]*)=?(.*)$/.exec(pair) ?? [];
+    if (!PARAMETERS.includes(key)) {
+      // With an @ in the query, the key may be the tail of a secret that contains a question mark.
+      const shown = query.includes("@") ? "(write ? in a secret as %3F)" : `'${key}'`;
+      throw new TypeError(`Unknown URL parameter ${shown}; the parameters are ${PARAMETERS.join(", ")}`);
+    }
+    if (!value) {
+      throw new TypeError(`The URL parameter ${key} has no value`);
+    }
+    if (parameters.has(key)) {
+      throw new TypeError(`The URL parameter ${key} is given twice`);
+    }
+    parameters.set(key, decodeURIComponent(value));
+  }
+  return parameters;
 }
 
 function ordered(hosts: Host[], order: string): Host[] {

@@ -34,8 +34,14 @@ def parse(url: str | None) -> Settings:
     scheme, name, secret, hosts, query = match.groups()
     parameters: dict[str, str] = {}
     for key, _, value in (pair.partition("=") for pair in (query or "").split("&") if pair):
-        if key not in _PARAMETERS or key in parameters or not value:
-            raise ValueError(f"A URL parameter is unknown, repeated or empty; they are {', '.join(_PARAMETERS)}")
+        if key not in _PARAMETERS:
+            # With an @ in the query, the key may be the tail of a secret that contains a question mark.
+            shown = "(write ? in a secret as %3F)" if "@" in query else f"'{key}'"
+            raise ValueError(f"Unknown URL parameter {shown}; the parameters are {', '.join(_PARAMETERS)}")
+        if not value:
+            raise ValueError(f"The URL parameter {key} has no value")
+        if key in parameters:
+            raise ValueError(f"The URL parameter {key} is given twice")
         parameters[key] = unquote(value)
     files = {key: parameters[key] for key in _TLS_PARAMETERS if key in parameters}
     if files and scheme == "tcp":
