@@ -22,7 +22,8 @@ import picocli.CommandLine.Command;
             "  $ fencegate driver --dir /var/lib/fencegate",
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
-                    + " shared memory, or directory in use; 5 internal error; 6 its shared memory was deleted."
+                    + " shared memory, or directory in use; 5 internal error; 6 its shared memory was deleted;"
+                    + ServerCommand.FORCED_EXIT
         })
 public final class DriverCommand extends ServerCommand {
     public DriverCommand(final Terminal terminal) {

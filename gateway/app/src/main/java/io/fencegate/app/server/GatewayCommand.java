@@ -35,7 +35,8 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
                     + " shared memory, directory in use, the journal was rolled back, or the partition has another one; 4 the journal is damaged;"
                     + " 5 internal error or failed disk sync; 6 media driver not running or lost, shared memory"
-                    + " deleted, or a member was paused too long or its disk is full."
+                    + " deleted, or a member was paused too long or its disk is full;"
+                    + ServerCommand.FORCED_EXIT
         })
 public final class GatewayCommand extends ServerCommand {
     @Option(

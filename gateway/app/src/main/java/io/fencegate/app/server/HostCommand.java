@@ -44,7 +44,8 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough shared memory,"
                     + " directory in use, or the journal was lost or replaced; 3 the sequencer did not register a new"
                     + " journal; 4 a stored file is damaged; 5 internal error or failed disk sync; 6 the shared memory"
-                    + " was lost, the disk is full, or the process was paused too long."
+                    + " was lost, the disk is full, or the process was paused too long;"
+                    + ServerCommand.FORCED_EXIT
         })
 public final class HostCommand extends ServerCommand {
     @Mixin
@@ -56,7 +57,8 @@ public final class HostCommand extends ServerCommand {
     @Option(
             names = "--listen",
             paramLabel = "HOST:PORT",
-            description = "Also run a proxy for Redis clients on this TCP address; sets proxy.listen.")
+            description =
+                    "Also run a proxy for Java, Python, Node and Redis clients on this TCP address; sets proxy.listen.")
     private String listen;
 
     @Mixin

@@ -31,7 +31,8 @@ import picocli.CommandLine.Option;
             "  $ redis-cli -p 7379 FG.ACQUIRE orders 30000",
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, an unusable TLS file,"
-                    + " or address in use; 5 internal error; 6 its own media driver's shared memory was deleted."
+                    + " or address in use; 5 internal error; 6 its own media driver's shared memory was deleted;"
+                    + ServerCommand.FORCED_EXIT
         })
 public final class ProxyCommand extends ServerCommand {
     @Option(names = "--listen", paramLabel = "HOST:PORT", description = "TCP address to listen on; sets proxy.listen.")

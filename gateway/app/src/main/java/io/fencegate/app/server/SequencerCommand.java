@@ -33,7 +33,8 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, missing key,"
                     + " not enough shared memory, or directory in use; 3 no leader elected;"
                     + " 4 a stored file is damaged; 5 internal error; 6 the cluster or the shared memory was lost,"
-                    + " or the disk is full."
+                    + " or the disk is full;"
+                    + ServerCommand.FORCED_EXIT
         })
 public final class SequencerCommand extends ServerCommand {
     @Option(

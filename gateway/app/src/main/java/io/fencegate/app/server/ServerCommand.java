@@ -38,6 +38,9 @@ import picocli.CommandLine.Option;
  * <p>Runs on the main thread.
  */
 public abstract class ServerCommand implements Callable<Integer> {
+    /** The last exit code in the help of every server. */
+    static final String FORCED_EXIT = " 143 stopped by a second signal or early in start-up, or stopping timed out.";
+
     private static final long CHECK_INTERVAL_MS = 1000;
 
     private final Terminal terminal;

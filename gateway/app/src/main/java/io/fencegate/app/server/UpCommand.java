@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
             "Run a sequencer, media driver and gateway in one process.",
             "Runs until Ctrl-C or SIGTERM. Other commands find it through its data directory (--dir)."
                     + " With an external tokens.issuer, it runs no sequencer."
-                    + " With proxy.listen, it also runs a proxy for Redis clients."
+                    + " With proxy.listen, it also runs a proxy for Java, Python, Node and Redis clients."
         },
         footer = {
             "",
@@ -39,7 +39,8 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
                     + " shared memory, directory in use, or a journal was lost or rolled back; 3 no leader elected; 4 a stored file is damaged;"
                     + " 5 internal error or failed disk sync; 6 the cluster or the shared memory was lost,"
-                    + " or the disk is full."
+                    + " or the disk is full;"
+                    + ServerCommand.FORCED_EXIT
         })
 public final class UpCommand extends ServerCommand {
     @Option(
