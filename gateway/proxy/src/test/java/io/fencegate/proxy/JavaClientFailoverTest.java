@@ -1,5 +1,9 @@
 package io.fencegate.proxy;
 
+import io.fencegate.storage.line.GatewayCounter;
+import org.agrona.concurrent.status.CountersReader;
+import java.util.Optional;
+import io.aeron.Aeron;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -137,6 +141,29 @@ class JavaClientFailoverTest {
 
     private static String numberOf(final byte[] payload) {
         return new String(payload, UTF_8).strip();
+    }
+
+    @Test
+    void aWaiterHasItsGatewaySessionBeforeItsGrant() throws Exception {
+        final EmbeddedFencegate own = add(EmbeddedFencegate.start());
+        final HeldLock held = own.connect().mutex("awaited").acquire();
+        final FencegateConnection gate = add(FencegateConnection.connect(startProxy(own.clientConfig()).url() + PATIENT));
+        final Aeron aeron = add(Aeron.connect(new Aeron.Context().aeronDirectoryName(own.clientConfig().aeronDirectoryName())));
+        assertEquals(0, relayedSessions(aeron.countersReader()));
+
+        final CompletableFuture<Optional<HeldLock>> next = gate.mutex("awaited").tryAcquireAsync(Duration.ofHours(1));
+
+        Await.until(() -> relayedSessions(aeron.countersReader()) == 1);
+        held.close();
+        next.join().orElseThrow().close();
+    }
+
+    private static long relayedSessions(final CountersReader counters) {
+        return IntStream.rangeClosed(0, counters.maxCounterId())
+                .filter(id -> counters.getCounterTypeId(id) == GatewayCounter.SESSIONS_RELAYED.typeId())
+                .mapToLong(counters::getCounterValue)
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

@@ -241,6 +241,11 @@ public final class GatewayLink implements AutoCloseable {
         isSessionRequested = isWanted;
     }
 
+    /** Starts a session that a waiter will need with its grant. Only one through a proxy is cheap enough to keep unused. */
+    public void prepareSession() {
+        isSessionMissed |= address.relayed() != null && session == null;
+    }
+
     /** Runs a duty cycle for the session and for the writers that have something to do. */
     public int poll() {
         final long nowNs = timer.nowNs();

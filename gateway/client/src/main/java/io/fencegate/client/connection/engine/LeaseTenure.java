@@ -135,6 +135,9 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
 
     private Step pollAcquire(final long nowNs) {
         if (lease.queuePosition() > 0) {
+            if (!waiter.isQueued && waiter.mayWait && loop.hasGateway()) {
+                loop.client().gatewayLink(slot.name()).prepareSession();
+            }
             waiter.isQueued = true;
             if (!waiter.mayWait) {
                 waiter.complete(null);

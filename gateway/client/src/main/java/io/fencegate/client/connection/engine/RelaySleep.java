@@ -118,7 +118,8 @@ final class RelaySleep {
         plan.onRenewalDue(session.size() > 0 ? nowNs : nowNs + quietNs);
         if (session.size() > session.unanswered()) {
             // Only the first part counts towards the repeats of a queued acquire, so a busy proxy gets fewer.
-            plan.wakeWithin(PatientClock.STEP_MAX_NS + link.loadDelayNs());
+            // A repeat comes just before the probe would, and replaces it.
+            plan.wakeWithin(PatientClock.STEP_MAX_NS + link.loadDelayNs() * 7 / 8);
         }
         if (session.unanswered() > 0) {
             plan.onPending();
