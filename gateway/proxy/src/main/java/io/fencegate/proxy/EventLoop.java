@@ -3,6 +3,7 @@ package io.fencegate.proxy;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.connection.Connections;
 import io.fencegate.proxy.metrics.ProxyCounters;
+import io.fencegate.proxy.relay.GradualClose;
 import io.fencegate.proxy.relay.Relays;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ManualIoEventLoop;
@@ -168,7 +169,7 @@ final class EventLoop implements AutoCloseable {
     private void closeGradually() {
         if (gradualClose == null) {
             gradualClose = new GradualClose(
-                    Stream.concat(relays.closers(), connections.closers()).toList(), clock.nanoTime());
+                    Stream.concat(relays.clients(), connections.clients()).toList(), clock.nanoTime());
         }
         if (gradualClose.poll(clock.nanoTime())) {
             moved.countDown();

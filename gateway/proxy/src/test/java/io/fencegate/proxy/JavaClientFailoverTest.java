@@ -1,15 +1,12 @@
 package io.fencegate.proxy;
 
-import io.fencegate.storage.line.GatewayCounter;
-import org.agrona.concurrent.status.CountersReader;
-import java.util.Optional;
-import io.aeron.Aeron;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.Aeron;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.ConnectionString;
@@ -23,6 +20,7 @@ import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.relay.RelayStream;
 import io.fencegate.client.relay.StreamKind;
 import io.fencegate.proxy.metrics.ProxyCounter;
+import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testsupport.Await;
 import java.lang.management.ManagementFactory;
@@ -31,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -147,8 +147,10 @@ class JavaClientFailoverTest {
     void aWaiterHasItsGatewaySessionBeforeItsGrant() throws Exception {
         final EmbeddedFencegate own = add(EmbeddedFencegate.start());
         final HeldLock held = own.connect().mutex("awaited").acquire();
-        final FencegateConnection gate = add(FencegateConnection.connect(startProxy(own.clientConfig()).url() + PATIENT));
-        final Aeron aeron = add(Aeron.connect(new Aeron.Context().aeronDirectoryName(own.clientConfig().aeronDirectoryName())));
+        final FencegateConnection gate =
+                add(FencegateConnection.connect(startProxy(own.clientConfig()).url() + PATIENT));
+        final Aeron aeron = add(Aeron.connect(
+                new Aeron.Context().aeronDirectoryName(own.clientConfig().aeronDirectoryName())));
         assertEquals(0, relayedSessions(aeron.countersReader()));
 
         final CompletableFuture<Optional<HeldLock>> next = gate.mutex("awaited").tryAcquireAsync(Duration.ofHours(1));

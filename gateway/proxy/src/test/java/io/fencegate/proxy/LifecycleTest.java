@@ -10,6 +10,7 @@ import io.fencegate.proxy.FakeBackend.Pending;
 import io.fencegate.proxy.backend.AcquireStatus;
 import io.fencegate.proxy.backend.Acquired;
 import io.fencegate.proxy.metrics.ProxyCounter;
+import io.fencegate.proxy.relay.GradualClose;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -33,6 +33,9 @@ final class RelayConnection {
     /** Set while a stream's handler runs, because receiving could move the bytes that it reads. */
     boolean isDelivering;
 
+    /** Whether the proxy is stopping. It serves this connection until the client has another. */
+    boolean isAskedToMove;
+
     /** Counts the frames of streams that were sent, received or delivered, and the ends of streams. */
     long events;
 
@@ -84,6 +87,8 @@ final class RelayConnection {
                 count++;
             } else if (input.type() == RelayProtocol.HEARTBEAT && input.bodyLength() > 0) {
                 heartbeats.onLoadDelay(input.bodyInt(0));
+            } else if (input.type() == RelayProtocol.MOVE) {
+                isAskedToMove = true;
             }
         }
         events += count;

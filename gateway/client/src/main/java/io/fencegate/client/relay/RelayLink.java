@@ -235,8 +235,8 @@ public final class RelayLink implements AutoCloseable {
             onLost(nowNs);
         }
         if (search == null) {
-            if ((connection == null || isOutageLong(nowNs)) && backoff.mayTry(nowNs) && nowNs - reconnectNs >= 0) {
-                startSearch(searchOrder, choice.first(connection != null, loadDelayNs()));
+            if ((needsProxy() || isOutageLong(nowNs)) && backoff.mayTry(nowNs) && nowNs - reconnectNs >= 0) {
+                startSearch(searchOrder, choice.first(!needsProxy(), loadDelayNs()));
             } else if (connection != null && isIdle && choice.takeReturn(nowNs, loadDelayNs())) {
                 startSearch(searchOrder.onlyFirst(), 0);
             }
@@ -251,6 +251,10 @@ public final class RelayLink implements AutoCloseable {
                 ended.cancel();
             }
         }
+    }
+
+    private boolean needsProxy() {
+        return connection == null || connection.isAskedToMove;
     }
 
     private void onLost(final long nowNs) {
@@ -307,7 +311,7 @@ public final class RelayLink implements AutoCloseable {
                 failedSearches++;
                 problem = new IOException(ended.problems());
             }
-        } else if (hasConnection
+        } else if (!needsProxy()
                 && (ended.greeting().instanceId().equals(greeting.instanceId()) || !isServerMissed.getAsBoolean())) {
             ended.cancel();
         } else {

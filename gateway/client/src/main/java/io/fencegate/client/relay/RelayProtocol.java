@@ -48,6 +48,9 @@ public final class RelayProtocol {
      */
     public static final byte HEARTBEAT = 6;
 
+    /** From a stopping proxy, to a client that sends probes: connect to another proxy, and then close this connection. */
+    public static final byte MOVE = 7;
+
     public static final int OPEN_LENGTH = 3 * Integer.BYTES;
 
     /** The most streams that a client may have open. */

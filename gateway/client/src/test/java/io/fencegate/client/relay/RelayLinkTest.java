@@ -103,6 +103,20 @@ class RelayLinkTest {
     }
 
     @Test
+    void aClientThatIsAskedToMoveKeepsItsStreamsUntilItHasAnotherProxy() throws Exception {
+        final FrameQueue frames = new FrameQueue();
+        frames.add(RelayProtocol.MOVE, 0, 0);
+        hasCaller = true;
+        current.write(frames.first(frames.length()));
+        final SocketChannel next = accept(0);
+        assertNull(stream.endReason());
+
+        greet(next, "first");
+        awaitClose(current);
+        assertTrue(link.isConnected());
+    }
+
+    @Test
     void aCallerDoesNotWaitForADeferredReconnect() throws Exception {
         link.plan().onRenewalDue(System.nanoTime() + TimeUnit.HOURS.toNanos(1));
         final long startNs = System.nanoTime();

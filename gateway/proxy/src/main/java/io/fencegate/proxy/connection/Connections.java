@@ -6,6 +6,7 @@ import io.fencegate.proxy.command.Commands;
 import io.fencegate.proxy.metrics.CloseReports;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.proxy.metrics.ProxyCounters;
+import io.fencegate.proxy.relay.GradualClose;
 import io.fencegate.proxy.relay.Relays;
 import io.fencegate.proxy.resp.ReplyEncoder;
 import io.fencegate.proxy.tls.TlsServer;
@@ -100,8 +101,8 @@ public final class Connections {
         all.forEach(Connection::drain);
     }
 
-    /** Returns an action for each connection that closes it once its running calls have replied. */
-    public Stream<Runnable> closers() {
+    /** Returns the connections, each of which closes once its running calls have replied. */
+    public Stream<GradualClose.Client> clients() {
         return all.stream().map(connection -> () -> {
             if (all.contains(connection)) {
                 connection.drain();

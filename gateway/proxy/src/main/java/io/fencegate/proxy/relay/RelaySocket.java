@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 
 /** Connects a {@link Relay} to its client's socket, and keeps the times of its last activity. Runs on the event loop. */
-final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelFutureListener {
+final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelFutureListener, GradualClose.Client {
     /** After this long without a message, a client gives back its grown buffers, and its series of requests ends. */
     static final long IDLE_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -241,11 +241,22 @@ final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelF
         return countedMemory;
     }
 
-    boolean isClosed() {
+    @Override
+    public boolean askToMove() {
+        if (!isClosed && relay.sendsProbes()) {
+            relay.output.add(RelayProtocol.MOVE, 0, 0);
+            owner.schedule(this);
+        }
+        return relay.sendsProbes();
+    }
+
+    @Override
+    public boolean isClosed() {
         return isClosed;
     }
 
-    void close() {
+    @Override
+    public void close() {
         if (!isClosed) {
             isClosed = true;
             count(0, false);

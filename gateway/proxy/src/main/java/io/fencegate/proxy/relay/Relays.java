@@ -186,9 +186,8 @@ public final class Relays {
         return expectsResponse;
     }
 
-    /** Returns an action for each connection that closes it. */
-    public Stream<Runnable> closers() {
-        return all.stream().map(socket -> socket::close);
+    public Stream<GradualClose.Client> clients() {
+        return all.stream().map(GradualClose.Client.class::cast);
     }
 
     /** Closes all connections. Their clients send what is unanswered to another proxy. */

@@ -74,6 +74,20 @@ class RelaysTest {
     }
 
     @Test
+    void onlyAClientThatProbesIsAskedToMove() {
+        final Client released = new Client();
+        final Client current = new Client();
+        current.probe(RelayProtocol.SILENCE_MAX_MS);
+
+        assertEquals(1, relays.clients().filter(GradualClose.Client::askToMove).count());
+        settle();
+
+        assertTrue(released.receive().isEmpty());
+        assertEquals(RelayProtocol.MOVE, current.receive().type());
+        assertTrue(current.channel.isOpen());
+    }
+
+    @Test
     void aNewLoadDelayGoesWithTheNextResponse() throws FramingException {
         final Client client = new Client();
         assertEquals(0, client.probe(RelayProtocol.SILENCE_MAX_MS).bodyInt(0));
