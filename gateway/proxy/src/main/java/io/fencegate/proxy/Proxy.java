@@ -100,8 +100,8 @@ public final class Proxy implements AutoCloseable {
     }
 
     /**
-     * Starts to move the current clients to other proxies, one by one. The proxy keeps
-     * serving and listening, because a client may have no other. Repeat the call until it returns true.
+     * Starts to move the current clients to other proxies, one by one. The proxy keeps serving and listening,
+     * because a client may have no other. Repeat the call until it returns true.
      *
      * @return false if too many connections for {@link #close()} are left after the wait
      */

@@ -36,8 +36,8 @@ public final class ClientDriverDirectories {
      * Returns the settings of a small driver in a new directory under {@code parent}, which should be in shared memory.
      */
     public static MediaDriver.Context newContext(final Path parent) {
-        // The path of the driver's socket is limited to about 100 bytes. Without it, the driver polls every
-        // millisecond.
+        // The name is short because the path of the driver's wake-up socket is limited to about 100 bytes.
+        // Without that socket, the driver polls every millisecond.
         final String name =
                 PREFIX + HexFormat.of().toHexDigits(UUID.randomUUID().getLeastSignificantBits());
         final MediaDriver.Context context = new MediaDriver.Context()

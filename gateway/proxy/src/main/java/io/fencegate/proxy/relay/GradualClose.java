@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * connection until it has another, and so sets the pace. Not thread-safe.
  */
 public final class GradualClose {
-    /** So many connections are left to the proxy's close. More would slow the election that may follow it. */
+    /** This many connections are closed together at the end. More would slow the election that may follow. */
     public static final int AT_ONCE = 10;
 
     static final int MOVING_MAX = 32;

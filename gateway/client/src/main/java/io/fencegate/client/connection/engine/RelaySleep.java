@@ -117,7 +117,7 @@ final class RelaySleep {
         plan.wakeWithin(quietNs);
         plan.onRenewalDue(session.size() > 0 ? nowNs : nowNs + quietNs);
         if (session.size() > session.unanswered()) {
-            // Only the first part counts towards the repeats of a queued acquire, so a busy proxy gets fewer.
+            // The repeat timer counts only STEP_MAX_NS of a sleep, so a busy proxy gets fewer repeated acquires.
             // A repeat comes just before the probe would, and replaces it.
             plan.wakeWithin(PatientClock.STEP_MAX_NS + link.loadDelayNs() * 7 / 8);
         }
