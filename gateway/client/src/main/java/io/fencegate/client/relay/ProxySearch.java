@@ -16,7 +16,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -29,7 +28,7 @@ import org.agrona.CloseHelper;
  * slow. The client's thread reads the results once {@link #isDone()}.
  */
 final class ProxySearch {
-    private static final Executor THREADS =
+    private static final SearchThreads THREADS =
             new SearchThreads(8 * Runtime.getRuntime().availableProcessors(), TimeUnit.MILLISECONDS.toNanos(100));
 
     private final Set<String> problems = new LinkedHashSet<>();
@@ -53,7 +52,7 @@ final class ProxySearch {
     private boolean isCancelled;
 
     /**
-     * Starts the search.
+     * Prepares the search.
      *
      * @param first the index of the proxy to try first
      * @param expected the member counts that a proxy must have, or null for any
@@ -74,7 +73,12 @@ final class ProxySearch {
         this.index = first;
         this.expected = expected;
         this.timeoutNs = timeoutNs;
-        THREADS.execute(task);
+    }
+
+    /** Starts the search, after those whose clients need a connection before {@code dueNs}. */
+    ProxySearch start(final long dueNs) {
+        THREADS.execute(task, dueNs);
+        return this;
     }
 
     boolean isDone() {

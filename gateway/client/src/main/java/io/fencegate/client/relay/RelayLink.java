@@ -272,7 +272,9 @@ public final class RelayLink implements AutoCloseable {
 
     private void startSearch(final ProxyAddresses proxies, final int first) {
         isReturning = proxies != searchOrder;
-        search = new ProxySearch(proxies, login, first, memberCounts(), stepTimeoutNs, loadDelayNs(), sleeper);
+        final long nowNs = System.nanoTime();
+        search = new ProxySearch(proxies, login, first, memberCounts(), stepTimeoutNs, loadDelayNs(), sleeper)
+                .start(nowNs + Math.min(plan.untilRenewalNs(nowNs), isIdle ? Heartbeats.IDLE_INTERVAL_NS : 0));
     }
 
     private boolean isOutageLong(final long nowNs) {

@@ -54,9 +54,19 @@ public final class SleepPlan {
         renewalNs = dueNs;
     }
 
+    /** Notes that a command is in flight. If it is a renewal, the time at which that was due is kept. */
+    public void onCommandInFlight(final long nowNs) {
+        renewalNs = nowNs + Math.min(0, untilRenewalNs(nowNs));
+    }
+
+    /** Returns the time until the next renewal, which is negative if that is overdue. */
+    long untilRenewalNs(final long nowNs) {
+        return renewalNs - nowNs;
+    }
+
     /** Returns the pause after a proxy's loss, by which its clients reach the next in the order of their leases' ends. */
     long reconnectDelayNs(final long nowNs, final long loadDelayNs) {
-        return Math.max(0, Math.min((renewalNs - nowNs) / RECONNECT_DIVISOR, loadDelayNs));
+        return Math.max(0, Math.min(untilRenewalNs(nowNs) / RECONNECT_DIVISOR, loadDelayNs));
     }
 
     /** Drops the tick, for a client that can do nothing until it has a proxy. */

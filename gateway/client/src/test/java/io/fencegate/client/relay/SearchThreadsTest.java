@@ -34,6 +34,16 @@ class SearchThreadsTest {
     }
 
     @Test
+    void anUrgentSearchOvertakesThoseThatWait() throws InterruptedException {
+        final SearchThreads threads = new SearchThreads(1, Long.MAX_VALUE);
+        submitTo(threads);
+        assertEquals(0, started.poll(1, TimeUnit.MINUTES));
+        submit(threads, -1);
+        ends.release();
+        assertEquals(-1, started.poll(1, TimeUnit.MINUTES));
+    }
+
+    @Test
     void searchesThatHangDoNotBlockTheOthers() throws InterruptedException {
         submitTo(new SearchThreads(1, 1));
         for (int search = 0; search < SEARCHES; search++) {
@@ -43,11 +53,16 @@ class SearchThreadsTest {
 
     private void submitTo(final SearchThreads threads) {
         for (int i = 0; i < SEARCHES; i++) {
-            final int search = i;
-            threads.execute(() -> {
-                started.add(search);
-                ends.acquireUninterruptibly();
-            });
+            submit(threads, i);
         }
+    }
+
+    private void submit(final SearchThreads threads, final int dueNs) {
+        threads.execute(
+                () -> {
+                    started.add(dueNs);
+                    ends.acquireUninterruptibly();
+                },
+                dueNs);
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -45,6 +46,7 @@ public final class ClientLoop {
     private final ReentrantLock mutex = new ReentrantLock();
 
     private final Supplier<Boolean> cycle = this::cycleAndPlan;
+    private final BooleanSupplier lockedCycle = () -> locked(cycle);
     private final List<Task> tasks = new ArrayList<>();
     private final Callbacks callbacks = new Callbacks(this::awaitMutex);
     private final ClientLog log = new ClientLog(callbacks);
@@ -432,7 +434,7 @@ public final class ClientLoop {
     private void serve() {
         try {
             if (!isDamaged && !source.hasFailed()) {
-                idle.idle(locked(cycle));
+                idle.idle(relay == null ? locked(cycle) : RelaySleep.runLimited(lockedCycle));
                 followServers();
             } else if (Heap.pause()) {
                 discardClient();

@@ -11,6 +11,7 @@ import io.fencegate.client.session.lease.LeaseSession;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /**
@@ -30,6 +31,11 @@ final class RelaySleep {
 
     private static final int UNCROWDED_MAX = 4 * Runtime.getRuntime().availableProcessors();
     private static final AtomicInteger RUNNING = new AtomicInteger();
+
+    /** Up to this many connections run their duty cycles without {@link #CYCLES}, whose waits allocate. */
+    private static final int UNLIMITED_MAX = 100;
+
+    private static final CycleLimit CYCLES = new CycleLimit(UNCROWDED_MAX, TimeUnit.SECONDS.toNanos(5));
 
     private final ClientLoop loop;
     private final SocketWait sleeper;
@@ -62,6 +68,11 @@ final class RelaySleep {
         } finally {
             RUNNING.decrementAndGet();
         }
+    }
+
+    /** Runs a duty cycle on the loop's thread, which must not hold the mutex yet. */
+    static boolean runLimited(final BooleanSupplier cycle) {
+        return RUNNING.get() > UNLIMITED_MAX ? CYCLES.run(cycle) : cycle.getAsBoolean();
     }
 
     void use(final FencegateClient client, final RelayLink clientLink) {
@@ -115,7 +126,11 @@ final class RelaySleep {
         final LeaseSession session = engine.session();
         final long quietNs = EngineTimers.quietNs(engine, nowNs);
         plan.wakeWithin(quietNs);
-        plan.onRenewalDue(session.size() > 0 ? nowNs : nowNs + quietNs);
+        if (session.unanswered() > 0) {
+            plan.onCommandInFlight(nowNs);
+        } else {
+            plan.onRenewalDue(nowNs + quietNs);
+        }
         if (session.size() > session.unanswered()) {
             // The repeat timer counts only STEP_MAX_NS of a sleep, so a busy proxy gets fewer repeated acquires.
             // A repeat comes just before the probe would, and replaces it.
