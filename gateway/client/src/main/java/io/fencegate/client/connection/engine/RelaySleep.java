@@ -5,7 +5,6 @@ import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.relay.SleepPlan;
 import io.fencegate.client.relay.SocketWait;
 import io.fencegate.client.session.PatientClock;
-import io.fencegate.client.session.engine.EngineTimers;
 import io.fencegate.client.session.engine.LeaseEngine;
 import io.fencegate.client.session.lease.LeaseSession;
 import java.util.List;
@@ -124,7 +123,7 @@ final class RelaySleep {
     private void planLeases(final SleepPlan plan, final long nowNs) {
         final LeaseEngine engine = loop.sequencer().engine();
         final LeaseSession session = engine.session();
-        final long quietNs = EngineTimers.quietNs(engine, nowNs);
+        final long quietNs = engine.quietNs(nowNs);
         plan.wakeWithin(quietNs);
         if (session.unanswered() > 0) {
             plan.onCommandInFlight(nowNs);

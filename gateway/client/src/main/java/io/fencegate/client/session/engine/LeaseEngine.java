@@ -193,6 +193,11 @@ public final class LeaseEngine {
         return isClosing;
     }
 
+    /** Returns the time until a machine's next timer. */
+    public long quietNs(final long realNs) {
+        return scheduler().quietNs(realNs);
+    }
+
     WakeupScheduler<LeaseMachine> scheduler() {
         return scheduler;
     }
