@@ -1,2 +1,2 @@
-/** Internal: text file decoding. */
+/** Internal: decodes the files and values that people type. */
 package io.fencegate.codecs.text;

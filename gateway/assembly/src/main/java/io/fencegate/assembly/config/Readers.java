@@ -2,6 +2,7 @@ package io.fencegate.assembly.config;
 
 import io.aeron.ChannelUri;
 import io.fencegate.client.gateway.GatewayPlace;
+import io.fencegate.codecs.text.Quantities;
 import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.access.Principal;
 import java.nio.file.InvalidPathException;

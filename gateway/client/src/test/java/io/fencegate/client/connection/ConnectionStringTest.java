@@ -15,6 +15,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The syntax and errors of connection strings. */
 class ConnectionStringTest {
 
+    @ParameterizedTest
+    @CsvSource({"1h30m, 5400000", "1.5s, 1500", "10%20min, 600000", "1D, 86400000", "PT0.25S, 250"})
+    void readsDurationsAsTheCommandLineDoes(final String text, final long ms) {
+        final ConnectionString url = ConnectionString.parse("fencegate://a?ttl=" + text + "&timeout=" + text);
+        assertEquals(Optional.of(Duration.ofMillis(ms)), url.ttl());
+        assertEquals(url.ttl(), url.timeout());
+    }
+
     @Test
     void appliesDefaultPorts() throws Exception {
         final ConnectionString url = ConnectionString.parse("fencegate://a,b:9000,[::1]/?gateway=gw&ttl=2m");

@@ -1,5 +1,6 @@
 package io.fencegate.client.connection.address;
 
+import io.fencegate.codecs.text.Quantities;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -8,8 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The query part of a connection string. */
 public final class Parameters {
@@ -27,8 +26,6 @@ public final class Parameters {
             "cert",
             "key",
             "order");
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
-    private static final Map<String, Long> UNIT_MS = Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L);
 
     private final Map<String, String> values = new HashMap<>();
 
@@ -66,12 +63,10 @@ public final class Parameters {
 
     public Optional<Duration> duration(final String name, final long minMs) {
         return get(name).map(text -> {
-            final Matcher duration = DURATION.matcher(text);
-            final long ms =
-                    duration.matches() ? Long.parseLong(duration.group(1)) * UNIT_MS.get(duration.group(2)) : -1;
+            final long ms = Quantities.milliseconds(text);
             if (ms < minMs || ms > TimeUnit.DAYS.toMillis(1)) {
-                throw new IllegalArgumentException(
-                        name + "=" + text + " must be a whole number with ms, s, m or h, from " + minMs + "ms to 24h");
+                throw new IllegalArgumentException(name + "=" + text
+                        + " must be a duration like 500ms, 30s or 1h30m, from " + minMs + "ms to 24h");
             }
             return Duration.ofMillis(ms);
         });

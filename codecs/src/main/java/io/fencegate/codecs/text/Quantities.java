@@ -1,4 +1,4 @@
-package io.fencegate.assembly.config;
+package io.fencegate.codecs.text;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses durations and sizes. Pure functions; any thread. */
-final class Quantities {
+/** Parses the durations and sizes of settings, flags and connection strings. Pure functions; any thread. */
+public final class Quantities {
     /** The result for text that is malformed, too large, or not a whole number of the base unit. */
-    static final long INVALID = Long.MIN_VALUE;
+    public static final long INVALID = Long.MIN_VALUE;
 
     /** At most two decimals, because 1.000 is a thousand in many countries. */
     private static final String NUMBER = "(\\d{1,18}(?:\\.\\d{1,2})?)\\h*";
@@ -22,7 +22,7 @@ final class Quantities {
     private Quantities() {}
 
     /** Reads a size in bytes; every unit is a power of 1024. */
-    static long bytes(final String text) {
+    public static long bytes(final String text) {
         final Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
             return INVALID;
@@ -33,7 +33,7 @@ final class Quantities {
     }
 
     /** Reads a duration in milliseconds: ISO 8601, or numbers with units from the largest to the smallest. */
-    static long milliseconds(final String text) {
+    public static long milliseconds(final String text) {
         final String lower = text.toLowerCase(Locale.ROOT);
         if (lower.startsWith("p")) {
             return lower.matches("p\\d+w") ? milliseconds(lower.substring(1)) : iso(text);
