@@ -191,6 +191,9 @@ public final class CredentialsCommand implements Callable<Integer> {
         final Principal principal = login.principal();
         final CredentialBook changed = limited(table, principal);
         if (client != null) {
+            if (client.toAbsolutePath().normalize().equals(file.toAbsolutePath().normalize())) {
+                throw new CommandException(ExitCode.USAGE, "--client must not be the credentials file: file=" + file);
+            }
             PrivateFile.create(client, login.line() + "\n");
         }
         final String text =
@@ -272,8 +275,9 @@ public final class CredentialsCommand implements Callable<Integer> {
 
     private String read() {
         try {
-            final byte[] bytes = terminal.in().readNBytes(Login.SECRET_LENGTH_MAX + 2);
-            return new String(bytes, StandardCharsets.UTF_8).replaceFirst("\\R$", "");
+            // Leaves room for a byte order mark and a line end, and still shows that a secret is too long.
+            final byte[] bytes = terminal.in().readNBytes(2 * Login.SECRET_LENGTH_MAX);
+            return new String(bytes, StandardCharsets.UTF_8).replaceAll("^\\uFEFF|\\R\\z", "");
         } catch (final IOException unreadable) {
             throw new CommandException(
                     ExitCode.USAGE, "cannot read the secret from standard input: reason=" + unreadable.getMessage());
@@ -281,8 +285,15 @@ public final class CredentialsCommand implements Callable<Integer> {
     }
 
     private static String validated(final Principal principal, final String secret) {
-        if (secret.chars().anyMatch(Character::isISOControl)) {
+        if (secret.contains("\uFFFD")) {
+            throw new CommandException(ExitCode.USAGE, "a secret must be UTF-8 text; encode random bytes with base64");
+        }
+        if (!secret.matches("[^\\p{Cc}\\p{Zl}\\p{Zp}]*")) {
             throw new CommandException(ExitCode.USAGE, "a secret must be one line without control characters");
+        }
+        if (secret.matches(".*[\\p{Zs}\\uFEFF]")) {
+            throw new CommandException(
+                    ExitCode.USAGE, "a secret must not end with a space, because clients strip it from a login file");
         }
         try {
             Login.of(principal.name(), secret);
