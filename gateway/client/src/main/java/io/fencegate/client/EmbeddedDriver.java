@@ -55,8 +55,15 @@ public final class EmbeddedDriver {
     public static MediaDriver launchOn(final ThreadFactory threads) {
         JvmFlags.check();
         Libraries.checkDriver();
-        final Path parent =
-                Path.of(CommonContext.generateRandomDirName()).toAbsolutePath().getParent();
+        return launchIn(
+                Path.of(CommonContext.generateRandomDirName()).toAbsolutePath().getParent(), threads);
+    }
+
+    /** Uses the temporary directory if shared memory is not writable, as in a container with read-only mounts. */
+    static MediaDriver launchIn(final Path sharedMemory, final ThreadFactory threads) {
+        final Path parent = Files.isWritable(sharedMemory)
+                ? sharedMemory
+                : Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
         ClientDriverDirectories.reclaim(parent);
         final MediaDriver.Context context = ClientDriverDirectories.newContext(parent);
         final MediaDriver driver = launch(DriverExecutor.threadFactory(context.sharedThreadFactory(threads), threads));

@@ -31,6 +31,16 @@ class EmbeddedDriverTest {
         }
     }
 
+    /** Permissions do not apply to root, so the directory is missing instead of read-only. */
+    @Test
+    void withoutWritableSharedMemoryItUsesTheTemporaryDirectory(@TempDir final Path directory) throws IOException {
+        try (MediaDriver driver = EmbeddedDriver.launchIn(directory.resolve("missing"), Thread::new)) {
+            assertEquals(
+                    Path.of(System.getProperty("java.io.tmpdir")).toRealPath(),
+                    Path.of(driver.aeronDirectoryName()).getParent().toRealPath());
+        }
+    }
+
     @Test
     void manyConnectionsLeaveTheDriverToItsOwnThread(@TempDir final Path directory) {
         final MediaDriver.Context context = new MediaDriver.Context()

@@ -276,7 +276,8 @@ final class Connector implements ClientSource {
                 }
                 throw new NotReachableException(
                         "Cannot start the embedded media driver: unreachable=mediaDriver cause=\"" + failure
-                                + "\". Check the space and the permissions of /dev/shm.",
+                                + "\". Check the space and the permissions of /dev/shm or, if that is read-only, of"
+                                + " java.io.tmpdir.",
                         failure);
             }
         }
