@@ -35,6 +35,7 @@ import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.client.session.lease.HeldLease;
 import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.client.unload.RecordMethodCache;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Verdict;
@@ -686,6 +687,7 @@ public final class FencegateClient implements AutoCloseable {
         try {
             isClosed = true;
             CloseHelper.quietCloseAll(fetches, gateways, leases, link, relay);
+            RecordMethodCache.evict();
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

@@ -15,6 +15,7 @@ import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.LogState;
 import io.fencegate.client.log.ResourceInfo;
+import io.fencegate.client.unload.RecordMethodCache;
 import io.fencegate.core.grant.ResourceName;
 import java.time.Duration;
 import java.util.List;
@@ -132,7 +133,8 @@ public final class FencegateConnection implements AutoCloseable {
      * Returns a connection at once, even if no server is running or no host name resolves. It keeps trying to connect
      * until it is closed, and is {@link ConnectionState#DISCONNECTED} until it succeeds. Meanwhile calls wait or fail as
      * in any outage, except that every acquire that gives up throws
-     * {@link io.fencegate.client.error.NotReachableException}: none reports the lock as taken.
+     * {@link io.fencegate.client.error.NotReachableException}: none reports the lock as taken. While the login is
+     * refused, calls throw {@link io.fencegate.client.error.LoginRefusedException}.
      *
      * @param url the connection string
      * @return the connection
@@ -468,6 +470,7 @@ public final class FencegateConnection implements AutoCloseable {
         participants.close();
         loop.close();
         warmUp.awaitEnd();
+        RecordMethodCache.evict();
         locks.throwUnseenFailure();
     }
 

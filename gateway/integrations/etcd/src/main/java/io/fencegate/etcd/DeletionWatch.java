@@ -5,6 +5,7 @@ import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.kv.GetResponse;
 import io.etcd.jetcd.options.WatchOption;
+import io.fencegate.client.unload.Delays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +19,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class DeletionWatch implements AutoCloseable {
     /** Restarts before jetcd would resume the watch, after 500 ms, which leaves the stream of a compacted one open. */
-    private static final Executor AFTER_DELAY = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
+    private static final Executor AFTER_DELAY =
+            task -> Delays.schedule(TimeUnit.MILLISECONDS.toNanos(200), () -> CompletableFuture.runAsync(task));
 
     private final Client etcd;
     private final ByteSequence key;

@@ -6,6 +6,7 @@ import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.connection.LeaderElection;
 import io.fencegate.client.connection.LeaderListener;
 import io.fencegate.client.connection.RevocationReason;
+import io.fencegate.client.unload.Delays;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.util.Objects;
@@ -124,8 +125,10 @@ public final class FencegateLeader implements SmartLifecycle {
     /** Completes when the listeners have returned, or Spring's wait for them has lasted for its timeout. */
     synchronized CompletableFuture<Void> stopped(final Duration timeout) {
         final CompletableFuture<Void> result = stopped().copy();
-        awaitedSinceNs.ifPresent(sinceNs -> result.completeOnTimeout(
-                null, TimeUnit.NANOSECONDS.convert(timeout) - (System.nanoTime() - sinceNs), TimeUnit.NANOSECONDS));
+        awaitedSinceNs.ifPresent(sinceNs -> Delays.onTimeout(
+                result,
+                TimeUnit.NANOSECONDS.convert(timeout) - (System.nanoTime() - sinceNs),
+                () -> result.complete(null)));
         return result;
     }
 

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.connection.address.HostPort;
+import io.fencegate.client.connection.address.StatusQuery;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.session.writer.Batch;
 import io.fencegate.testkit.EmbeddedFencegate;
@@ -15,6 +17,8 @@ import java.io.File;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Method;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
@@ -257,6 +261,20 @@ class HostProcessTest {
                     held.writeAsync(bytes("b")).get();
                     held.read();
                 }
+                queryASilentHost();
+            }
+        }
+
+        /** Uses a timer and the methods of a record, as {@code gateway=auto} and a login do. */
+        private static void queryASilentHost() throws Exception {
+            try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                final HostPort host = new HostPort("localhost", silent.getLocalPort());
+                assertEquals(host, HostPort.parse("host", host.toString(), 0));
+                assertEquals(
+                        "no response",
+                        StatusQuery.start(host, Duration.ofMillis(10))
+                                .handle((report, failure) -> StatusQuery.reasonOf(failure))
+                                .get());
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.fencegate.client.connection.address;
 
+import io.fencegate.client.unload.Delays;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +34,8 @@ public final class StatusQuery {
                     thread.setDaemon(true);
                     thread.start();
                 });
-        return report.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        Delays.onTimeout(report, timeout.toNanos(), () -> report.completeExceptionally(new TimeoutException()));
+        return report;
     }
 
     /** Returns why a query has failed, in a few words. */

@@ -1,0 +1,2 @@
+/** Internal: keeps the JDK from retaining the class loader of an application that was undeployed. */
+package io.fencegate.client.unload;
