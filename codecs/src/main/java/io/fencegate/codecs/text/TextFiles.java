@@ -21,9 +21,6 @@ public final class TextFiles {
      * @throws UnusableFileException if it is a directory, is too long or is not text
      */
     public static String read(final Path file, final int lengthMax) throws IOException {
-        if (Files.isDirectory(file)) {
-            throw new UnusableFileException("is a directory, not a file: file=" + file);
-        }
         final String text = decode(readBytes(file, lengthMax));
         if (text.indexOf(0) >= 0) {
             throw new UnusableFileException("is not text: file=" + file + "; save it as UTF-8");
@@ -34,8 +31,16 @@ public final class TextFiles {
         return text;
     }
 
-    /** A pipe or a device reports a size of 0, so the read has a limit too. */
-    private static byte[] readBytes(final Path file, final int lengthMax) throws IOException {
+    /**
+     * Reads a file, a pipe or a device without decoding it.
+     *
+     * @throws UnusableFileException if it is a directory or is too long
+     */
+    public static byte[] readBytes(final Path file, final int lengthMax) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw new UnusableFileException("is a directory, not a file: file=" + file);
+        }
+        // A pipe or a device reports a size of 0, so the read has a limit too.
         if (Files.size(file) <= lengthMax) {
             try (InputStream in = Files.newInputStream(file)) {
                 final byte[] bytes = in.readNBytes(lengthMax + 1);

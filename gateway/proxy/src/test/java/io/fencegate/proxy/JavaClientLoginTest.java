@@ -130,7 +130,8 @@ class JavaClientLoginTest {
             }
             assertUnreachable(url + "&timeout=2s", "cert=");
             assertEquals(
-                    "Cannot use key=" + certificate + ": it has no private key in PEM format; name that file with key=",
+                    "Cannot use cert=" + certificate
+                            + ": it has no private key in PEM format; name that file with key=",
                     assertThrows(
                                     IllegalArgumentException.class,
                                     () -> FencegateConnection.connectInBackground(url + "&cert=" + certificate))

@@ -147,7 +147,7 @@ final class TestCertificate {
         return body.generateTBSCertificate();
     }
 
-    private Certificate certificate() throws GeneralSecurityException {
+    Certificate certificate() throws GeneralSecurityException {
         return CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
     }
 
@@ -157,7 +157,7 @@ final class TestCertificate {
         return store;
     }
 
-    private static String pem(final String type, final byte[] content) {
+    static String pem(final String type, final byte[] content) {
         return "-----BEGIN " + type + "-----\n" + Base64.getMimeEncoder().encodeToString(content) + "\n-----END " + type
                 + "-----\n";
     }

@@ -10,7 +10,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 /**
  * Internal: reads a key or credentials file after checking its permissions. The widest mode is 0640, or 0644 if the
  * environment has {@code FENCEGATE_ALLOW_WORLD_READABLE_SECRETS=true}. The group may also write to a file on a
- * volume that it owns, which is how Kubernetes applies {@code fsGroup}.
+ * volume that it owns, which is how Kubernetes applies {@code fsGroup}. Without POSIX permissions, as on Windows,
+ * nothing is checked.
  *
  * <p>Thread-safe.
  */
@@ -35,9 +36,7 @@ public final class SecretFile {
      * @throws IllegalArgumentException if it is a directory, is too long or is not text, or its mode is too wide
      */
     public static String read(final Path file, final String content, final int lengthMax) throws IOException {
-        if (!Files.isDirectory(file)) {
-            checkMode(file, content);
-        }
+        checkMode(file, content);
         try {
             return TextFiles.read(file, lengthMax);
         } catch (final UnusableFileException unusable) {
@@ -45,7 +44,19 @@ public final class SecretFile {
         }
     }
 
-    private static void checkMode(final Path file, final String content) throws IOException {
+    /**
+     * Checks the permissions of a file that the caller reads.
+     *
+     * @param file to check
+     * @param content what it holds, for messages
+     * @throws IOException if its attributes cannot be read
+     * @throws IllegalArgumentException if its mode is too wide
+     */
+    public static void checkMode(final Path file, final String content) throws IOException {
+        if (Files.isDirectory(file)
+                || !file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return;
+        }
         final String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
         final boolean isReadOnlyForOthers =
                 mode.matches("..-.--.--") || mode.matches("..-rw-.--") && isInDirectoryOfItsGroup(file);

@@ -1,10 +1,13 @@
 package io.fencegate.client.relay;
 
+import io.fencegate.client.tls.HostNameCheck;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
@@ -25,12 +28,18 @@ final class TlsSocket extends ProxySocket {
     private ByteBuffer received = ByteBuffer.allocate(RECEIVED_LENGTH_INITIAL);
     private ByteBuffer encrypted;
 
+    /** The host name that the JDK cannot verify, until this class has; otherwise null. */
+    private String unverifiedHost;
+
     TlsSocket(final SocketChannel channel, final SSLContext context, final InetSocketAddress proxy) {
         super(channel);
-        engine = context.createSSLEngine(proxy.getHostString().replaceAll("^\\[|(%.*)?]$", ""), proxy.getPort());
+        // Certificates have no brackets or zone around an IPv6 address, and no dot at the end of a name.
+        final String host = proxy.getHostString().replaceAll("^\\[|(%.*)?]$|\\.$", "");
+        unverifiedHost = HostNameCheck.isNeededFor(host) ? host : null;
+        engine = context.createSSLEngine(host, proxy.getPort());
         engine.setUseClientMode(true);
         final SSLParameters parameters = engine.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        parameters.setEndpointIdentificationAlgorithm(unverifiedHost == null ? "HTTPS" : null);
         engine.setSSLParameters(parameters);
         encrypted =
                 ByteBuffer.allocate(engine.getSession().getPacketBufferSize()).flip();
@@ -77,7 +86,8 @@ final class TlsSocket extends ProxySocket {
         if (output.isEmpty() && engine.getHandshakeStatus() != HandshakeStatus.NEED_WRAP) {
             return false;
         }
-        final SSLEngineResult result = engine.wrap(output.first(CHUNK_LENGTH), encrypted.clear());
+        final ByteBuffer plain = output.first(unverifiedHost == null ? CHUNK_LENGTH : 0);
+        final SSLEngineResult result = engine.wrap(plain, encrypted.clear());
         encrypted.flip();
         output.skip(result.bytesConsumed());
         if (result.getStatus() == Status.BUFFER_OVERFLOW && encrypted.capacity() < BUFFER_LENGTH_MAX) {
@@ -95,6 +105,10 @@ final class TlsSocket extends ProxySocket {
         if (result.getStatus() == Status.BUFFER_OVERFLOW) {
             throw new SSLException("a TLS record is too long");
         }
+        if (unverifiedHost != null && result.getHandshakeStatus() == HandshakeStatus.FINISHED) {
+            verifyHost();
+            return true;
+        }
         boolean hasProgress = result.bytesConsumed() + result.bytesProduced() > 0;
         if (result.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
             for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
@@ -103,5 +117,18 @@ final class TlsSocket extends ProxySocket {
             }
         }
         return hasProgress;
+    }
+
+    /** The handshake has verified the chain. A resumed session has the chain of its first handshake. */
+    private void verifyHost() throws SSLException {
+        try {
+            HostNameCheck.verify(
+                    unverifiedHost, (X509Certificate) engine.getSession().getPeerCertificates()[0]);
+            unverifiedHost = null;
+        } catch (final CertificateException misnamed) {
+            // Resuming this session would hide a corrected certificate.
+            engine.getSession().invalidate();
+            throw new SSLException(misnamed.getMessage(), misnamed);
+        }
     }
 }

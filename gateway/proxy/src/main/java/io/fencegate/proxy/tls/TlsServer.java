@@ -30,6 +30,12 @@ public final class TlsServer implements AutoCloseable {
     private TlsMaterial loaded;
     private String lastFailure;
 
+    static {
+        // The JDK ends a handshake whose server name has an underscore or a final dot. With one certificate, the name
+        // is not needed. The JDK reads this property at its first use of TLS.
+        System.getProperties().putIfAbsent("jdk.tls.server.disableExtensions", "server_name");
+    }
+
     /** Loads the files, and throws {@link IllegalArgumentException} if they are unusable. */
     public TlsServer(final TlsFiles files, final ProxyCounters counters) {
         this.files = files;
