@@ -107,6 +107,15 @@ class LauncherTest {
     }
 
     @Test
+    void aClusterHostUsesG1UnlessTheUserChoosesACollector() throws Exception {
+        final Map<String, String> chosen = Map.of("FENCEGATE_JVM_ARGS", "-XX:-UseSerialGC -XX:+UseZGC");
+
+        assertTrue(launch(List.of("server")).args().contains("-XX:+UseG1GC"));
+        assertFalse(launch(List.of("server"), chosen).args().contains("-XX:+UseG1GC"));
+        assertFalse(launch(List.of("up")).args().contains("-XX:+UseG1GC"));
+    }
+
+    @Test
     void itBuildsAtFirstUseAndThenStartsAtOnce() throws Exception {
         final Run first = launch(List.of("read", "x"));
         final Run second = launch(List.of("read", "x"));
