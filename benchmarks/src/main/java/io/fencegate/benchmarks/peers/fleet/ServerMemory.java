@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * The memory of some JVMs together, in KiB. Immutable.
  *
  * @param heap in use after a full collection
- * @param direct direct buffers, and what is allocated through {@code Unsafe}
+ * @param direct direct buffers, and what {@code Unsafe} and native libraries have allocated
  * @param pss the proportional set size, which includes shared memory and mapped files
  */
 record ServerMemory(long heap, long direct, long pss) {
@@ -28,10 +28,11 @@ record ServerMemory(long heap, long direct, long pss) {
         for (final ProcessHandle server : servers) {
             final String pid = Long.toString(server.pid());
             final String report = ProgramOutput.of(
-                            new ProcessBuilder(jcmd, pid, "GC.class_histogram\nVM.native_memory"))
+                            new ProcessBuilder(jcmd, pid, "GC.class_histogram\nVM.info"))
                     .checked("jcmd");
             heap += find("Total +\\d+ +(\\d+)", report) >> 10;
             direct += find("Other \\(reserved=\\d+KB, committed=(\\d+)", report);
+            direct += find("C-Heap outstanding allocations: (\\d+)K", report) - find("malloc: (\\d+)KB", report);
             pss += find("Pss: +(\\d+)", Files.readString(Path.of("/proc", pid, "smaps_rollup")));
         }
         return new ServerMemory(heap, direct, pss);

@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.peers.fleet.client;
 
+import java.util.concurrent.Semaphore;
 import io.fencegate.benchmarks.peers.load.ClientErrors;
 import io.fencegate.benchmarks.peers.load.FleetClient;
 import io.fencegate.benchmarks.peers.load.FleetLoad;
@@ -35,6 +36,12 @@ public final class RedisClients implements FleetClient.Factory {
     private static final int BLOCK_MS = 5_000;
     private static final int RETRY_MS = 500;
     private static final long WAIT_MS = TimeUnit.HOURS.toMillis(24);
+
+    /**
+     * Real clients have their own CPUs. Hundreds of threads in a handshake would leave none for the servers. The wait
+     * for a permit counts against the TTL.
+     */
+    private final Semaphore handshakes = new Semaphore(8, true);
 
     private final ClientErrors errors = new ClientErrors();
     private final AtomicInteger count = new AtomicInteger();
@@ -126,7 +133,7 @@ public final class RedisClients implements FleetClient.Factory {
             for (int attempt = 1; ; attempt++) {
                 try {
                     if (connection == null) {
-                        logIn();
+                        logInInTurn();
                     }
                     return connection.call(words);
                 } catch (final IOException broken) {
@@ -140,8 +147,22 @@ public final class RedisClients implements FleetClient.Factory {
             }
         }
 
+        /** A command that blocks has that much longer. */
+        int timeoutMs() {
+            return BLOCK_MS + TIMEOUT_MS;
+        }
+
+        private void logInInTurn() throws IOException {
+            handshakes.acquireUninterruptibly();
+            try {
+                logIn();
+            } finally {
+                handshakes.release();
+            }
+        }
+
         private void logIn() throws IOException {
-            connection = new RespConnection(sockets.createSocket(), ports[proxy], TIMEOUT_MS);
+            connection = new RespConnection(sockets.createSocket(), ports[proxy], timeoutMs());
             try {
                 connection.call("AUTH", login);
             } catch (final RespConnection.ErrorReply refused) {
@@ -189,6 +210,11 @@ public final class RedisClients implements FleetClient.Factory {
             if (!renew()) {
                 close();
             }
+        }
+
+        @Override
+        int timeoutMs() {
+            return TIMEOUT_MS;
         }
 
         private boolean renew() throws IOException {
