@@ -131,6 +131,8 @@
         <jetcd.version>0.8.7</jetcd.version>
         <!-- Netty: the proxy's sockets and TLS; also beneath jetcd. -->
         <netty.version>4.2.21.Final</netty.version>
+        <!-- BoringSSL for the proxy's TLS, in the version that Netty's BOM names. -->
+        <tcnative.version>2.0.85.Final</tcnative.version>
         <!-- ZooKeeper: server and client. -->
         <zookeeper.version>3.9.5</zookeeper.version>
         <!-- Curator: ZooKeeper's recipes, of which the mutex is one. -->

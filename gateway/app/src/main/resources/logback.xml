@@ -6,6 +6,8 @@
     <logger name="io.fencegate" level="INFO"/>
     <!-- Suppresses Chronicle's start-up messages. -->
     <logger name="net.openhft" level="ERROR"/>
+    <!-- It would warn of each closed connection whose client has stopped reading. The proxy counts those. -->
+    <logger name="io.netty.handler.ssl.SslHandler" level="ERROR"/>
     <root level="WARN">
         <appender-ref ref="STDERR"/>
     </root>

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Chooses where jffi and JNA unpack their native libraries when the temporary directory is {@code noexec} or read-only.
+ * Chooses where jffi, JNA and Netty unpack their native libraries when the temporary directory is {@code noexec} or read-only.
  *
- * <p>Runs on the main thread, before either library is loaded.
+ * <p>Runs on the main thread, before any of them is loaded.
  */
 public final class NativeDirectory {
     /** The system property that names jffi's directory. */
@@ -59,6 +59,7 @@ public final class NativeDirectory {
                 .ifPresent(directory -> {
                     System.setProperty(JFFI_PROPERTY, directory);
                     System.getProperties().putIfAbsent("jna.tmpdir", directory);
+                    System.getProperties().putIfAbsent("io.netty.native.workdir", directory);
                 });
     }
 

@@ -101,7 +101,7 @@ class DistributionIT {
         final String bill = Files.readString(list);
         for (final Path jar : libraries()) {
             final String name =
-                    jar.getFileName().toString().replace("-native.jar", ".jar").replace(".jar", "");
+                    jar.getFileName().toString().replaceFirst("(-native|-linux-x86_64)?\\.jar$", "");
             final int dash = name.startsWith("fencegate-")
                     ? name.indexOf('-', "fencegate-".length())
                     : name.replaceFirst("-\\d.*", "").length();

@@ -8,7 +8,6 @@ import io.fencegate.codecs.text.NameText;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -70,8 +69,8 @@ final class TlsMaterial {
             throw new IllegalArgumentException(CERTIFICATE + files.certificate() + " expired at " + expiry());
         }
         try {
-            final SslContextBuilder builder = SslContextBuilder.forServer(identity)
-                    .sslProvider(SslProvider.JDK)
+            final SslContextBuilder builder = TlsProviders.builderOf(
+                            identity, chain().get(0).getPublicKey(), clientCa != null)
                     .protocols("TLSv1.3", "TLSv1.2")
                     .sessionCacheSize(CACHED_SESSIONS_MAX);
             if (clientCa != null) {
