@@ -59,6 +59,10 @@ const CLASSES: [typeof FencegateError, RegExp][] = [
   [InvalidRequestError, /^(BAD_NAME|MALFORMED|TOO_LARGE|TTL_OUT_OF_RANGE|WAIT_OUT_OF_RANGE)$/],
 ];
 
+export function hasVerdict(error: unknown, ...verdicts: string[]): boolean {
+  return error instanceof FencegateError && verdicts.includes(error.verdict);
+}
+
 export function errorOf(reply: string): FencegateError {
   const [verdict = ""] = reply.split(" ", 1);
   const detail = reply.slice(verdict.length + 1);

@@ -1,6 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { FencegateError, InDoubtError, UnreachableError } from "./errors.js";
-import type { Pool, Words } from "./pool.js";
+import { Cancellation } from "./cancellation.js";
+import { ROUND_TRIP_MAX_MS } from "./connection.js";
+import { FencegateError, hasVerdict, InDoubtError, LoginRefusedError, UnreachableError } from "./errors.js";
+import type { Lane } from "./lanes.js";
+import type { Pool } from "./pool.js";
+import type { Words } from "./resp.js";
+import type { Attempt } from "./route.js";
+import { now, warn } from "./runtime.js";
 
 /** How long the proxy holds a waiting command. A short time shows a silent proxy. */
 export const BLOCK_MS = 2000;
@@ -8,55 +14,148 @@ export const BLOCK_MS = 2000;
 const ATTEMPT_MIN_MS = 50;
 const TRANSIENT = ["UNREACHABLE", "IN_DOUBT", "RECOVERING", "NOT_OWNER", "SUPERSEDED", "TOO_MANY_CONNECTIONS"];
 
-/** The monotonic clock, in milliseconds. */
-export const now = (): number => performance.now();
+interface Options {
+  /** The default is the URL's `timeout`. One attempt gets a third of it. */
+  timeoutMs?: number;
+  /** A fixed end of the repeats. Otherwise they end after the timeout, in which time with progress does not count. */
+  deadline?: number;
+  cancellation?: Cancellation;
+  /** Whether a command that is in doubt must not be sent again. */
+  isAtMostOnce?: boolean;
+  /** Whether a command is also repeated after `OVERLOADED`. */
+  outlastsOverload?: boolean;
+}
 
 /** Repeats commands until they have a verdict, or the deadline has passed. */
 export class Exchange {
+  deadline: number;
+  /** When a command was last sent, or 0 if none was. */
   sentAt = 0;
   wasRepeated = false;
   isInDoubt = false;
 
+  readonly #attemptMs: number;
+  readonly #cancellation: Cancellation;
+
   constructor(
     private readonly pool: Pool,
-    public deadline: number,
-    private readonly attemptMs: number,
-    private readonly signal?: AbortSignal,
-  ) {}
-
-  static within(pool: Pool, timeoutMs: number, signal?: AbortSignal): Exchange {
-    return new Exchange(pool, now() + timeoutMs, timeoutMs / 3, signal);
+    private readonly options: Options = {},
+  ) {
+    const timeoutMs = options.timeoutMs ?? pool.timeoutMs;
+    this.deadline = options.deadline ?? now() + timeoutMs;
+    this.#attemptMs = timeoutMs / 3;
+    this.#cancellation = options.cancellation ?? new Cancellation();
   }
 
+  /** @param blockMs how long the proxy may hold the command, which then takes no slot of its lane's window */
   async send<Reply>(words: Words, blockMs = 0): Promise<Reply> {
-    let warnAt = now() + 3 * this.attemptMs;
-    for (let pauseMs = 0; ; pauseMs = Math.min(Math.max(2 * pauseMs, 20), 1000, this.attemptMs)) {
-      this.sentAt = now();
-      const timeoutMs = Math.min(this.attemptMs + blockMs, this.deadline - this.sentAt);
-      // A repeat would wait for slow commits again. Time for one attempt at the next proxy always remains.
-      const extensionMs = Math.min(this.attemptMs, this.deadline - this.sentAt - timeoutMs - this.attemptMs);
+    const lane = this.pool.lanes.of(words[0]);
+    const refusals: FencegateError[] = [];
+    let warnAt = now() + 3 * this.#attemptMs;
+    for (let failures = 0; ; failures++) {
+      this.#cancellation.throwIfAborted();
+      if (blockMs === 0) {
+        await this.#takeSlot(lane);
+      }
+      const untried = Math.max(this.pool.proxyCount - failures - 1, 0);
+      const attempt = this.#plan(words, lane, blockMs, untried);
+      const pauseMs = this.#pauseAfter(failures);
       try {
-        return (await this.pool.call(words, Math.max(timeoutMs, ATTEMPT_MIN_MS), extensionMs, this.signal)) as Reply;
+        return (await this.#cancellation.race(this.#run(attempt))) as Reply;
       } catch (error) {
-        if (!(error instanceof FencegateError && TRANSIENT.includes(error.verdict))) {
+        this.#cancellation.throwIfAborted();
+        if (!(error instanceof FencegateError && (this.#isTransient(error) || attempt.isProxyAtFault))) {
           throw error;
         }
         this.wasRepeated = true;
         this.isInDoubt ||= error instanceof InDoubtError;
-        if (now() + pauseMs >= this.deadline) {
-          throw new UnreachableError("UNREACHABLE", error.detail);
+        if (!this.#isTransient(error)) {
+          refusals.push(error);
+        }
+        const refusal = this.#finalRefusal(refusals, untried);
+        if (refusal || now() + pauseMs >= this.deadline || (this.isInDoubt && this.options.isAtMostOnce)) {
+          throw refusal ?? refusals[0] ?? new UnreachableError("UNREACHABLE", error.detail);
         }
         if (now() >= warnAt) {
           warnAt = now() + 60_000;
           warn(`${words[0]} is still being repeated: ${error.message}`);
         }
+      } finally {
+        this.sentAt = attempt.sentAt ?? this.sentAt;
       }
-      // The next attempt throws the signal's own reason.
-      await sleep(pauseMs * (0.5 + Math.random() / 2), undefined, { signal: this.signal }).catch(() => undefined);
+      if (refusals.length > 0 && (failures + 1) % this.pool.proxyCount === 0) {
+        // Some proxy has not refused in this round, so this is an outage.
+        refusals.length = 0;
+      }
+      await this.#cancellation.race(sleep(pauseMs, undefined, { ref: false }));
     }
   }
-}
 
-export function warn(message: string): void {
-  process.emitWarning(message, "FencegateWarning");
+  async #takeSlot(lane: Lane): Promise<void> {
+    const queuedAt = now();
+    const deadline = (): number => this.#deadlineAfterProgress(lane.verdictAt - queuedAt);
+    if (!(await lane.window.take(deadline, this.#cancellation))) {
+      throw new UnreachableError("UNREACHABLE", lane.failure ?? "The gate's earlier calls have used up the time");
+    }
+    this.deadline = deadline();
+  }
+
+  #plan(words: Words, lane: Lane, blockMs: number, untried: number): Attempt {
+    const remainingMs = this.deadline - now();
+    // The proxies that are still to be tried share the time. A command gets at least a third, as commits may be slow.
+    const shareMs = (others: number): number =>
+      Math.min(this.#attemptMs, Math.max(remainingMs / (others + 1), ROUND_TRIP_MAX_MS));
+    const timeoutMs = Math.max(Math.min(shareMs(Math.min(untried, 2)) + blockMs, remainingMs), ATTEMPT_MIN_MS);
+    const handshakeMs = Math.min(shareMs(untried), timeoutMs);
+    // A repeat would wait for slow commits again. Time for one attempt at the next proxy always remains.
+    const extensionMs = Math.max(Math.min(this.#attemptMs, remainingMs - timeoutMs - this.#attemptMs), 0);
+    const isBlocking = blockMs > 0;
+    return { words, lane, isBlocking, handshakeMs, timeoutMs, extensionMs, cancellation: this.#cancellation };
+  }
+
+  /** Sends the command, and frees its slot afterwards. */
+  async #run(attempt: Attempt): Promise<unknown> {
+    const { lane } = attempt;
+    const plannedEnd = now() + attempt.timeoutMs + attempt.extensionMs;
+    try {
+      this.#cancellation.throwIfAborted();
+      const reply = await this.pool.route().send(attempt);
+      lane.onVerdict();
+      return reply;
+    } catch (error) {
+      if (error instanceof FencegateError) {
+        if (this.#isTransient(error)) {
+          lane.failure = error.detail;
+        } else {
+          lane.onVerdict();
+        }
+      }
+      // Only a transfer or a blocked event loop makes an attempt last longer than planned.
+      this.deadline = this.#deadlineAfterProgress(now() - plannedEnd);
+      throw error;
+    } finally {
+      if (!attempt.isBlocking) {
+        lane.window.give();
+      }
+    }
+  }
+
+  #deadlineAfterProgress(progressMs: number): number {
+    return this.deadline + (this.options.deadline === undefined ? Math.max(progressMs, 0) : 0);
+  }
+
+  #isTransient(error: FencegateError): boolean {
+    return TRANSIENT.includes(error.verdict) || (!!this.options.outlastsOverload && hasVerdict(error, "OVERLOADED"));
+  }
+
+  /** A refusal is final if all proxies refuse. A refused login is final once all have been tried. */
+  #finalRefusal(refusals: FencegateError[], untried: number): FencegateError | undefined {
+    const ofLogin = untried > 0 ? undefined : refusals.find((refusal) => refusal instanceof LoginRefusedError);
+    return ofLogin ?? refusals[this.pool.proxyCount - 1];
+  }
+
+  #pauseAfter(failures: number): number {
+    const longestMs = failures === 0 ? 0 : Math.min(10 * 2 ** failures, 1000, this.#attemptMs);
+    return Math.round(longestMs * (0.5 + Math.random() / 2));
+  }
 }

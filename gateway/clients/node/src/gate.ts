@@ -1,10 +1,11 @@
-import { setMaxListeners } from "node:events";
-import { checkName, checkOptions } from "./arguments.js";
+import { checkName, checkOffset, checkOptions, checkType } from "./arguments.js";
+import { Cancellation } from "./cancellation.js";
 import { InDoubtError, LockLostError } from "./errors.js";
 import { BLOCK_MS, Exchange } from "./exchange.js";
 import type { HeldLock } from "./held.js";
 import { type LockOptions, Locks } from "./locks.js";
-import { Pool, type Words } from "./pool.js";
+import { Pool } from "./pool.js";
+import type { Words } from "./resp.js";
 import { parse } from "./url.js";
 
 /** A record of a log. To resume, store its `bookmark` together with its effect. */
@@ -32,33 +33,33 @@ type Entry = [offset: number, token: Buffer, payload: Buffer, bookmark: Buffer, 
 type Page = [bookmark: Buffer, nextOffset: number, entries: Entry[]];
 
 const PAGE_COUNT = 1000;
+const LEAD_OPTIONS = ["ttlMs", "timeoutMs", "signal"];
+const LOCK_OPTIONS = [...LEAD_OPTIONS, "minimumHoldMs", "renew"];
 
 /** The connections to the proxies. */
 export class Gate {
-  readonly #timeoutMs: number;
   readonly #pool: Pool;
   readonly #locks: Locks;
   readonly #closing = new AbortController();
+  #closed: Promise<void> | undefined;
 
   /** Creates a gate that connects at its first use. The default is `FENCEGATE_URL`, or the proxy on this host. */
   constructor(url?: string) {
     const settings = parse(url);
-    this.#timeoutMs = settings.timeoutMs;
     this.#pool = new Pool(settings);
-    this.#locks = new Locks(this.#pool, settings);
-    setMaxListeners(0, this.#closing.signal);
+    this.#locks = new Locks(this.#pool, settings.ttlMs);
   }
 
   /** Waits for a lock, and fences its earlier holders. It is not reentrant, and fails with `LockTakenError` in time. */
   async lock(name: string, options: LockOptions = {}): Promise<HeldLock> {
     checkName(name);
-    checkOptions(options, "ttlMs", "timeoutMs", "signal");
-    return this.#locks.acquire(name, options, this.#orClosing(options.signal));
+    checkOptions(options, ...LOCK_OPTIONS);
+    return this.#locks.acquire(name, options, this.#orClosing(options.signal), false);
   }
 
   /** Runs a job under a lock, and releases it. The job's failure comes before that of the release. */
   async withLock<T>(name: string, job: (held: HeldLock) => T | Promise<T>, options?: LockOptions): Promise<T> {
-    const held = await this.lock(name, options);
+    const held = await this.#lockForJob(name, job, LOCK_OPTIONS, options);
     let result: T;
     try {
       result = await job(held);
@@ -77,14 +78,15 @@ export class Gate {
     options?: Omit<LockOptions, "timeoutMs">,
   ): Promise<T> {
     for (;;) {
-      const held = await this.lock(name, options);
+      const held = await this.#lockForJob(name, job, LEAD_OPTIONS, options);
       try {
         const result = await job(held);
         if (!held.loss) {
           return result;
         }
       } catch (error) {
-        const isAborted = error instanceof Error && error.name === "AbortError";
+        // Under Jest, the errors of Node's own modules are no instances of Error.
+        const isAborted = (error as Error | undefined)?.name === "AbortError";
         if (!(held.loss && (error instanceof LockLostError || error instanceof InDoubtError || isAborted))) {
           throw error;
         }
@@ -106,27 +108,32 @@ export class Gate {
 
   /** Returns the bookmark after the newest record. */
   async bookmark(name: string): Promise<string> {
+    checkName(name);
     const [bookmark] = await this.#send<Page>(["FG.READ", name, "BOOKMARK", "next"]);
     return bookmark.toString();
   }
 
   /** Returns the newest record's payload, or null. */
   async last(name: string): Promise<Buffer | null> {
+    checkName(name);
     return (await this.#send<Entry | null>(["FG.GET", name]))?.[2] ?? null;
   }
 
   /** Returns who holds a lock or leads an election, or null. */
   async holder(name: string): Promise<Holder | null> {
+    checkName(name);
     const fields = (await this.#send<unknown[] | null>(["FG.HOLDER", name]))?.map(String);
     const valueOf = (key: string): string => fields?.find((_, index) => index % 2 && fields[index - 1] === key) ?? "";
     return fields ? { token: BigInt(valueOf("token")), principal: valueOf("principal") } : null;
   }
 
-  /** Ends the waits and the reads, releases the locks, and disconnects. */
-  async close(): Promise<void> {
+  /**
+   * Ends the waits and the reads, releases the locks, and disconnects. It takes at most 6 s. A running job sees its lock
+   * as lost, but keeps other holders out until it returns, for up to one TTL.
+   */
+  close(): Promise<void> {
     this.#closing.abort(new Error("The gate is closed"));
-    await this.#locks.close();
-    this.#pool.close();
+    return (this.#closed ??= this.#locks.close());
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -138,18 +145,28 @@ export class Gate {
     await this.#send(["PING"]);
   }
 
+  #lockForJob(name: string, job: unknown, allowed: string[], options: LockOptions = {}): Promise<HeldLock> {
+    checkName(name);
+    checkType("The job", job, "function");
+    checkOptions(options, ...allowed);
+    return this.#locks.acquire(name, options, this.#orClosing(options.signal), true);
+  }
+
   async *#records(name: string, options: ReadOptions, isFollowing: boolean): AsyncGenerator<LogRecord, void> {
     checkName(name);
     checkOptions(options, "from", "signal");
     let from: string | number | Buffer = options.from ?? "start";
-    if (String(from).toLowerCase() === "next") {
+    if (typeof from !== "string") {
+      checkOffset("from, unless it is a bookmark,", from);
+    } else if (from.toLowerCase() === "next") {
       throw new TypeError('Reading begins only with the first iteration, so pass gate.bookmark(name) and not "next"');
     }
-    const signal = this.#orClosing(options.signal);
+    const cancellation = this.#orClosing(options.signal);
     for (let end = Infinity, blockMs = 0; ; blockMs = isFollowing ? BLOCK_MS : 0) {
-      const exchange = isFollowing
-        ? new Exchange(this.#pool, Infinity, this.#timeoutMs / 3, signal)
-        : Exchange.within(this.#pool, this.#timeoutMs, signal);
+      const exchange = new Exchange(
+        this.#pool,
+        isFollowing ? { cancellation, deadline: Infinity, outlastsOverload: true } : { cancellation },
+      );
       const words: Words = ["FG.READ", name, "BOOKMARK", from, "COUNT", PAGE_COUNT, "BLOCK", blockMs];
       const [after, nextOffset, entries] = await exchange.send<Page>(words, blockMs);
       for (const [offset, token, payload, bookmark, isLast] of entries) {
@@ -165,11 +182,11 @@ export class Gate {
   }
 
   #send<Reply>(words: Words): Promise<Reply> {
-    return Exchange.within(this.#pool, this.#timeoutMs, this.#closing.signal).send(words);
+    return new Exchange(this.#pool, { cancellation: this.#orClosing() }).send(words);
   }
 
-  #orClosing(signal: AbortSignal | undefined): AbortSignal {
-    return signal ? AbortSignal.any([signal, this.#closing.signal]) : this.#closing.signal;
+  #orClosing(signal?: AbortSignal): Cancellation {
+    return new Cancellation(signal, this.#closing.signal);
   }
 }
 

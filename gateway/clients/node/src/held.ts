@@ -1,69 +1,68 @@
-import { bytesOf, checkOptions } from "./arguments.js";
-import { FencegateError, InDoubtError, LockLostError, OffsetMismatchError } from "./errors.js";
-import { Exchange, now, warn } from "./exchange.js";
+import type { Grant } from "./acquire.js";
+import { bytesOf, checkOffset, checkOptions, checkRange } from "./arguments.js";
+import { hasVerdict, InDoubtError, LockLostError, OffsetMismatchError } from "./errors.js";
+import { Exchange } from "./exchange.js";
+import { Keeper } from "./keeper.js";
+import { renew } from "./lease.js";
 import type { Pool } from "./pool.js";
+import type { Words } from "./resp.js";
+import { DAY_MS, now, waitAtMost } from "./runtime.js";
+import { TTL_MIN_MS } from "./url.js";
 
 /** A record's content. A string is stored as UTF-8. */
 export type Payload = string | Uint8Array;
 
-/** @internal */
-export interface Lease {
-  name: string;
-  ttlMs: number;
-  ticket: Buffer;
-  token: bigint;
-  nextOffset: number;
-  /** When the command that last confirmed it was sent. */
-  sentAt: number;
-}
-
-/** @internal */
-export async function renew(lease: Lease, exchange: Exchange): Promise<void> {
-  const [remainingMs, ticket] = await exchange.send<[number, Buffer]>(["FG.RENEW", lease.ticket]);
-  lease.ticket = ticket;
-  lease.sentAt = exchange.sentAt - Math.max(0, lease.ttlMs - remainingMs);
-}
-
-/** A lock that is renewed in the background until it is released or lost. */
+/** A lock that is held until it is released or lost. By default it is renewed in the background. */
 export class HeldLock {
-  readonly #lease: Lease;
   readonly #pool: Pool;
-  readonly #timeoutMs: number;
-  readonly #onReleased: (hasEnded: boolean) => void;
+  readonly #grant: Grant;
+  readonly #keeper: Keeper;
+  readonly #isForJob: boolean;
+  readonly #releaseLease: () => Promise<LockLostError | undefined>;
   #loss: LockLostError | undefined;
   /** It is created at its first use, because that is slow and most locks never need it. */
   #aborter: AbortController | undefined;
-  #timer: NodeJS.Timeout | undefined;
   #writes: Promise<unknown> = Promise.resolve();
+  /** The holder's call of `release`. */
   #release: Promise<void> | undefined;
-  #isRenewed = true;
+  /** The release of the lease, by the holder or by the closing gate. */
+  #ending: Promise<LockLostError | undefined> | undefined;
+  #onEnding: (() => void) | undefined;
   #isLossSeen = false;
-  #renewalFailure = "none";
+  #hasDeleted = false;
 
   /** @internal */
-  constructor(lease: Lease, pool: Pool, timeoutMs: number, onReleased: (hasEnded: boolean) => void) {
-    this.#lease = lease;
+  constructor(
+    pool: Pool,
+    grant: Grant,
+    use: { isRenewed: boolean; isForJob: boolean },
+    releaseLease: () => Promise<LockLostError | undefined>,
+  ) {
     this.#pool = pool;
-    this.#timeoutMs = timeoutMs;
-    this.#onReleased = onReleased;
-    this.#renewAt(lease.sentAt + lease.ttlMs / 3);
+    this.#grant = grant;
+    this.#isForJob = use.isForJob;
+    this.#releaseLease = releaseLease;
+    this.#keeper = new Keeper(pool, grant.lease, this.#reportLoss.bind(this));
+    if (use.isRenewed) {
+      this.#keeper.startRenewing();
+    }
   }
 
   get name(): string {
-    return this.#lease.name;
+    return this.#grant.name;
   }
 
   /** The fencing token, which is higher than that of every earlier holder. */
   get token(): bigint {
-    return this.#lease.token;
+    return this.#grant.token;
   }
 
   /** The offset that the next record gets, after the writes that have completed. */
   get nextOffset(): number {
-    return this.#lease.nextOffset;
+    return this.#grant.nextOffset;
   }
 
-  /** False once the lock is released or lost. It reads the clock, so it is right even after a blocked event loop. */
+  /** False once the lock is released or lost. It reads the clock, so it is right even in a blocked event loop. */
   get isHeld(): boolean {
     const isLost = this.loss !== undefined;
     this.#isLossSeen ||= isLost;
@@ -81,9 +80,7 @@ export class HeldLock {
 
   /** @internal */
   get loss(): LockLostError | undefined {
-    if (now() >= this.#deadline) {
-      this.lose("LEASE_LOST", `no renewal was confirmed in time (last failure: ${this.#renewalFailure})`);
-    }
+    this.#keeper.checkExpiry();
     return this.#loss;
   }
 
@@ -93,19 +90,76 @@ export class HeldLock {
    */
   async write(payloads: Payload | readonly Payload[], options: { ifNext?: number } = {}): Promise<number> {
     checkOptions(options, "ifNext");
-    const copies = (Array.isArray(payloads) ? payloads : [payloads]).map(bytesOf);
-    if (this.#release) {
-      throw this.loss ?? new Error(`The lock is released: resource=${this.name}`);
+    const { ifNext } = options;
+    if (ifNext !== undefined) {
+      checkOffset("ifNext", ifNext);
     }
-    const written = this.#writes.then(() => this.#append(copies, options.ifNext));
-    this.#writes = written.catch(() => undefined);
-    return written;
+    const copies = Array.from(Array.isArray(payloads) ? payloads : [payloads], bytesOf);
+    return this.#enqueue(async () => {
+      const offset = this.nextOffset;
+      // The proxy would take an earlier offset for a repeat, and accept it if the payload were the same.
+      if (ifNext !== undefined && ifNext !== offset) {
+        throw this.#mismatch(`ifNext=${ifNext}`);
+      }
+      await this.#store(["FG.APPEND", this.#grant.lease.ticket, offset, ...copies]);
+      this.#grant.nextOffset = offset + copies.length;
+      return offset;
+    });
+  }
+
+  /** Removes the records below an offset, which is at most `nextOffset`. It is ordered, and fails, like a write. */
+  async trim(before: number): Promise<void> {
+    checkOffset("before", before);
+    await this.#enqueue(async () => {
+      if (before > this.nextOffset) {
+        throw this.#mismatch(`before=${before}`);
+      }
+      await this.#store(["FG.TRIM", this.#grant.lease.ticket, before]);
+    });
+  }
+
+  /** Deletes all records. The lock stays held, and offsets start at 0 again. It is ordered, and fails, like a write. */
+  async delete(): Promise<void> {
+    await this.#enqueue(async () => {
+      // ONCE makes a repeat safe, but would take a second deletion for a repeat of the first.
+      const words: Words = ["FG.DELETE", this.#grant.lease.ticket];
+      await this.#store(this.#hasDeleted ? words : [...words, "ONCE"], this.#hasDeleted);
+      this.#hasDeleted = true;
+      this.#grant.nextOffset = 0;
+    });
+  }
+
+  /**
+   * Makes a lock with `renew: false` last for at least this time from now, with the same token. It fails with
+   * `LockLostError` if the lease has ended, and with `UnreachableError` if there is no reply.
+   */
+  async extend(ttlMs: number): Promise<void> {
+    checkRange("ttlMs", ttlMs, TTL_MIN_MS, DAY_MS);
+    if (this.#keeper.isRenewing) {
+      throw new Error(
+        `The lock is renewed in the background; to extend it, acquire it with renew: false: resource=${this.name}`,
+      );
+    }
+    this.#checkNotReleased();
+    this.#checkNotLost();
+    try {
+      await renew(this.#grant.lease, new Exchange(this.#pool), Math.ceil(ttlMs));
+    } catch (error) {
+      throw this.#loseIfFatal(error as Error);
+    }
+    this.#checkNotLost();
   }
 
   /** Awaits the writes, and releases the lock. It fails if that was lost, unless a write or `isHeld` has shown it. */
   release(): Promise<void> {
     const isFirst = this.#release === undefined;
-    this.#release ??= this.#writes.then(() => this.#end());
+    this.#release ??= this.#writes.then(async () => {
+      const lossAtRelease = await this.#end();
+      const loss = this.#loss ?? lossAtRelease;
+      if (loss && !this.#isLossSeen) {
+        throw new LockLostError(loss.verdict, `${loss.detail} Writes that have completed are stored.`);
+      }
+    });
     return isFirst ? this.#release : this.#release.catch(() => undefined);
   }
 
@@ -113,122 +167,105 @@ export class HeldLock {
     return this.release();
   }
 
-  /** @internal */
-  lose(verdict: string, reason: string): void {
-    if (this.#isRenewed) {
-      this.#stopRenewing();
+  /**
+   * Gives the pending writes some time, reports the lock as lost, and starts its release.
+   * @internal
+   */
+  async close(writesMs: number): Promise<void> {
+    const ending = new Promise<void>((resolve) => (this.#onEnding = resolve));
+    this.#writes = waitAtMost(this.#writes, writesMs).then(() => {
+      this.#reportLoss("LEASE_LOST", "the gate was closed");
+    });
+    await this.#writes;
+    if (this.#isForJob && !this.#release) {
+      // The lease is still renewed, so that no successor starts while the job stops.
+      await waitAtMost(ending, Math.max(this.#grant.lease.ttlMs, this.#grant.lease.deadline - now()));
+    }
+    void this.#end();
+  }
+
+  #enqueue<T>(write: () => Promise<T>): Promise<T> {
+    this.#checkNotReleased();
+    const written = this.#writes.then(() => {
+      this.#checkNotLost();
+      return write();
+    });
+    this.#writes = written.catch(() => undefined);
+    return written;
+  }
+
+  /** Giving up a write in doubt loses the lock, so it is repeated while the lock is held, for up to one TTL. */
+  async #store(words: Words, isAtMostOnce = false): Promise<void> {
+    const { lease } = this.#grant;
+    const exchange = new Exchange(this.#pool, { isAtMostOnce });
+    const end = now() + lease.ttlMs;
+    for (;;) {
+      try {
+        await exchange.send(words);
+        return;
+      } catch (error) {
+        const isUnresolved = exchange.isInDoubt && hasVerdict(error, "UNREACHABLE");
+        if (!isUnresolved || isAtMostOnce || this.loss || now() >= end) {
+          throw this.#loseIfFatal(this.#failureOfWrite(error as Error, exchange.isInDoubt));
+        }
+      }
+      exchange.deadline = Math.min(now() + this.#pool.timeoutMs, lease.deadline, end);
+    }
+  }
+
+  #failureOfWrite(cause: Error, isInDoubt: boolean): Error {
+    // Even STALE_TOKEN proves nothing then, because a successor may have read the record and deleted it.
+    if (isInDoubt) {
+      return new InDoubtError("IN_DOUBT", `The write may have been stored: resource=${this.name}. ${cause.message}`);
+    }
+    return cause instanceof OffsetMismatchError ? new LockLostError(cause.verdict, cause.detail) : cause;
+  }
+
+  #mismatch(argument: string): OffsetMismatchError {
+    return new OffsetMismatchError(
+      "OFFSET_MISMATCH",
+      `resource=${this.name} ${argument} nextOffset=${this.nextOffset}`,
+    );
+  }
+
+  #checkNotReleased(): void {
+    if (this.#release) {
+      throw this.loss ?? new Error(`The lock is released: resource=${this.name}`);
+    }
+  }
+
+  #checkNotLost(): void {
+    const { loss } = this;
+    if (loss) {
+      this.#isLossSeen = true;
+      throw loss;
+    }
+  }
+
+  #loseIfFatal(error: Error): Error {
+    if (error instanceof InDoubtError || error instanceof LockLostError) {
+      this.#isLossSeen = true;
+      this.#keeper.stop();
+      this.#reportLoss(error.verdict, error.detail);
+    }
+    return error;
+  }
+
+  #reportLoss(verdict: string, reason: string): void {
+    if (!this.#loss && !this.#ending) {
       const detail = `The lock is lost: resource=${this.name} token=${this.token} reason=${reason}`;
       this.#loss = new LockLostError(verdict, detail);
       this.#aborter?.abort(this.#loss);
     }
   }
 
-  get #deadline(): number {
-    return this.#lease.sentAt + this.#lease.ttlMs;
-  }
-
-  async #append(payloads: Buffer[], ifNext: number | undefined): Promise<number> {
-    const offset = this.#lease.nextOffset;
-    const loss = this.loss;
-    if (loss) {
-      this.#isLossSeen = true;
-      throw loss;
+  #end(): Promise<LockLostError | undefined> {
+    if (!this.#ending) {
+      this.#keeper.checkExpiry();
+      this.#keeper.stop();
+      this.#ending = this.#releaseLease();
+      this.#onEnding?.();
     }
-    // The proxy would take an earlier offset for a repeat, and accept it if the payload were the same.
-    if (ifNext !== undefined && ifNext !== offset) {
-      throw new OffsetMismatchError("OFFSET_MISMATCH", `resource=${this.name} ifNext=${ifNext} nextOffset=${offset}`);
-    }
-    const exchange = Exchange.within(this.#pool, this.#timeoutMs);
-    try {
-      await this.#sendAppend(exchange, offset, payloads);
-    } catch (error) {
-      throw this.#failureOfAppend(error as Error, exchange.isInDoubt);
-    }
-    this.#lease.nextOffset = offset + payloads.length;
-    return offset;
-  }
-
-  /** Giving up a write in doubt loses the lock, so it is repeated while the lock is held, for up to one TTL. */
-  async #sendAppend(exchange: Exchange, offset: number, payloads: Buffer[]): Promise<void> {
-    const end = now() + this.#lease.ttlMs;
-    for (;;) {
-      try {
-        await exchange.send(["FG.APPEND", this.#lease.ticket, offset, ...payloads]);
-        return;
-      } catch (error) {
-        const isUnresolved = exchange.isInDoubt && error instanceof FencegateError && error.verdict === "UNREACHABLE";
-        if (!isUnresolved || this.loss || now() >= end) {
-          throw error;
-        }
-      }
-      exchange.deadline = Math.min(now() + this.#timeoutMs, this.#deadline, end);
-    }
-  }
-
-  #failureOfAppend(cause: Error, isInDoubt: boolean): Error {
-    let error = cause;
-    // Even STALE_TOKEN proves nothing then, because a successor may have read the record and deleted it.
-    if (isInDoubt) {
-      error = new InDoubtError("IN_DOUBT", `The write may have been stored: resource=${this.name}. ${cause.message}`);
-    } else if (cause instanceof OffsetMismatchError) {
-      error = new LockLostError(cause.verdict, cause.detail);
-    }
-    if (error instanceof InDoubtError || error instanceof LockLostError) {
-      this.#isLossSeen = true;
-      this.lose(error.verdict, error.detail);
-    }
-    return error;
-  }
-
-  #renewAt(time: number): void {
-    clearTimeout(this.#timer);
-    if (this.#isRenewed) {
-      this.#timer = setTimeout(() => void this.#renew(), Math.max(0, Math.min(time, this.#deadline) - now()));
-    }
-  }
-
-  async #renew(): Promise<void> {
-    if (this.loss) {
-      return;
-    }
-    const { ttlMs } = this.#lease;
-    // The exchange ends at the deadline, where the next call of this method finds the lock lost.
-    const exchange = new Exchange(this.#pool, this.#deadline, Math.min(this.#timeoutMs, ttlMs) / 3, this.signal);
-    try {
-      await renew(this.#lease, exchange);
-      this.#renewAt(this.#lease.sentAt + ttlMs / 3);
-    } catch (error) {
-      this.#renewalFailure = (error as Error).message;
-      if (error instanceof LockLostError) {
-        this.lose(error.verdict, error.detail);
-      }
-      this.#renewAt(now() + ttlMs / 10);
-    }
-  }
-
-  #stopRenewing(): void {
-    this.#isRenewed = false;
-    clearTimeout(this.#timer);
-  }
-
-  async #end(): Promise<void> {
-    let loss = this.loss;
-    this.#stopRenewing();
-    const exchange = Exchange.within(this.#pool, Math.min(this.#timeoutMs, Math.max(this.#lease.ttlMs, 1000)));
-    let hasEnded = true;
-    try {
-      await exchange.send(["FG.RELEASE", this.#lease.ticket]);
-    } catch (error) {
-      if (!(error instanceof LockLostError)) {
-        hasEnded = false;
-        warn(`A lock was not released, and is left to expire: resource=${this.name} cause=${String(error)}`);
-      } else if (!exchange.wasRepeated) {
-        loss ??= error;
-      }
-    }
-    this.#onReleased(hasEnded);
-    if (loss && !this.#isLossSeen) {
-      throw new LockLostError(loss.verdict, `${loss.detail} Writes that have completed are stored.`);
-    }
+    return this.#ending;
   }
 }

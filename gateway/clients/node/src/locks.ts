@@ -1,26 +1,38 @@
 import { randomUUID } from "node:crypto";
-import { FencegateError, LockTakenError, UnreachableError } from "./errors.js";
-import { BLOCK_MS, Exchange, now } from "./exchange.js";
-import { HeldLock, type Lease, renew } from "./held.js";
+import { Acquire, type Grant, type RequestId, type Terms } from "./acquire.js";
+import { checkRange, checkType } from "./arguments.js";
+import type { Cancellation } from "./cancellation.js";
+import { hasVerdict, UnreachableError } from "./errors.js";
+import { Exchange } from "./exchange.js";
+import { HeldLock } from "./held.js";
 import type { Pool } from "./pool.js";
-import { DAY_MS, type Settings } from "./url.js";
+import { release } from "./release.js";
+import { DAY_MS, now, waitAtMost } from "./runtime.js";
+import { Semaphore } from "./semaphore.js";
+import { standby } from "./standby.js";
+import { TTL_MIN_MS } from "./url.js";
 
 export interface LockOptions {
   /** How long a holder that has died keeps the lock. The default is the URL's `ttl`. */
   ttlMs?: number;
   /** The longest wait, which may be 0. Without one, the call also waits through outages. */
   timeoutMs?: number;
+  /** How long after the grant the lock stays taken, even if it is released earlier. `lead` does not take it. */
+  minimumHoldMs?: number;
+  /** With false, the lock is lost after its TTL, unless `extend` is called. `lead` does not take it. */
+  renew?: boolean;
   /** It cancels the wait, and has no effect on a lock that is held. */
   signal?: AbortSignal;
 }
 
-type Request = ["ID", string, "SERIAL", number];
-type Grant = [ticket: Buffer, token: Buffer, nextOffset: number];
-
-/** How long a timed acquire awaits the verdict after its time has passed. */
-const GRACE_MS = 1000;
 const STARTS_AGAIN = ["LEASE_LOST", "STALE_TOKEN", "WAIT_CANCELLED", "REQUEST_TOO_OLD"];
 const STARTS_MAX = 3;
+/** Concurrent acquires of one name need an ID each, so any more wait in the gate. */
+const ACQUIRES_PER_NAME = 32;
+/** With more acquires in progress, a new one goes through its lane's window before it blocks. */
+const BURST_SIZE = 32;
+/** How long closing waits for writes and jobs, and then again for releases. */
+const CLOSE_STEP_MS = 3000;
 
 /**
  * Lends request IDs. The sequencer tracks a limited number, and gives one lease to all acquires of a name with one. So
@@ -46,34 +58,56 @@ class Ids {
   }
 }
 
-/** Acquires the locks of one gate, and ends them when it closes. */
+/**
+ * Acquires the locks of one gate, and ends them when it closes.
+ * @internal
+ */
 export class Locks {
   #ids = new Ids();
   readonly #held = new Set<HeldLock>();
   readonly #unfinished = new Set<Promise<unknown>>();
+  readonly #turns = new Map<string, Semaphore>();
+  #acquiring = 0;
   #serial = 0;
   #outageUntil = 0;
 
   constructor(
     private readonly pool: Pool,
-    private readonly settings: Settings,
+    private readonly defaultTtlMs: number,
   ) {}
 
-  /** The signal must abort before {@link close}. */
-  acquire(name: string, options: LockOptions, signal: AbortSignal): Promise<HeldLock> {
-    return this.#track(this.#acquire(name, options, signal));
+  /** It must be cancelled before {@link close}. A job's lease outlasts the gate, until the job has returned. */
+  acquire(name: string, options: LockOptions, cancellation: Cancellation, isForJob: boolean): Promise<HeldLock> {
+    const acquire = new Acquire(this.pool, name, this.#termsOf(options), cancellation);
+    return this.#track(this.#acquireInTurn(acquire, isForJob));
   }
 
+  /** Ends the locks, and then closes the pool. What takes too long continues in the background. */
   async close(): Promise<void> {
-    while (this.#unfinished.size > 0) {
-      await Promise.allSettled(this.#unfinished);
-    }
-    await Promise.allSettled(
-      [...this.#held].map((held) => {
-        held.lose("LEASE_LOST", "the gate was closed");
-        return held.release();
-      }),
-    );
+    const stopped = Promise.all([...this.#held].map((held) => held.close(CLOSE_STEP_MS)));
+    void stopped.then(() => this.#closePool());
+    await waitAtMost(stopped, CLOSE_STEP_MS);
+    await waitAtMost(this.#awaitUnfinished(), CLOSE_STEP_MS);
+  }
+
+  /** Releases continue for as long as they get verdicts. In an outage, they must not keep the process alive. */
+  async #closePool(): Promise<void> {
+    let since;
+    do {
+      since = now();
+      await waitAtMost(this.#awaitUnfinished(), 2 * CLOSE_STEP_MS);
+    } while (this.#unfinished.size > 0 && this.pool.lanes.release.verdictAt > since);
+    standby.forgetPool(this.pool);
+    this.pool.close();
+  }
+
+  #termsOf(options: LockOptions): Terms {
+    const { ttlMs = this.defaultTtlMs, timeoutMs = Infinity, minimumHoldMs = 0, renew = true } = options;
+    checkRange("ttlMs", ttlMs, TTL_MIN_MS, DAY_MS);
+    checkRange("timeoutMs", timeoutMs, 0, Infinity);
+    checkRange("minimumHoldMs", minimumHoldMs, 0, DAY_MS);
+    checkType("renew", renew, "boolean");
+    return { ttlMs: Math.round(ttlMs), timeoutMs, minimumHoldMs: Math.ceil(minimumHoldMs), renew };
   }
 
   #track<T>(work: Promise<T>): Promise<T> {
@@ -81,38 +115,54 @@ export class Locks {
     return work.finally(() => this.#unfinished.delete(work));
   }
 
-  async #acquire(name: string, options: LockOptions, signal: AbortSignal): Promise<HeldLock> {
-    const { ttlMs = this.settings.ttlMs, timeoutMs = Infinity } = options;
-    if (!(ttlMs >= 50 && ttlMs <= DAY_MS && timeoutMs >= 0)) {
-      throw new RangeError(`ttlMs must be 50 to ${DAY_MS}, and timeoutMs not negative: ${ttlMs}, ${timeoutMs}`);
+  async #awaitUnfinished(): Promise<void> {
+    while (this.#unfinished.size > 0) {
+      await Promise.allSettled(this.#unfinished);
     }
-    signal.throwIfAborted();
-    const end = now() + timeoutMs;
-    const deadline = end + (timeoutMs === 0 ? this.settings.timeoutMs : GRACE_MS);
-    const exchange = new Exchange(this.pool, deadline, this.settings.timeoutMs / 3, signal);
+  }
+
+  async #acquireInTurn(acquire: Acquire, isForJob: boolean): Promise<HeldLock> {
+    // A try does not queue behind acquires that wait.
+    const key = `${acquire.isTry ? "try" : "wait"} ${acquire.name}`;
+    const turns = this.#turns.get(key) ?? new Semaphore(ACQUIRES_PER_NAME, () => this.#turns.delete(key));
+    this.#turns.set(key, turns);
+    await acquire.awaitTurn(turns);
+    this.#acquiring++;
+    try {
+      return await this.#acquire(acquire, isForJob);
+    } finally {
+      this.#acquiring--;
+      turns.give();
+    }
+  }
+
+  async #acquire(acquire: Acquire, isForJob: boolean): Promise<HeldLock> {
+    const { name, exchange } = acquire;
     const ids = this.#ids;
     const [id, giveBack] = ids.take(name);
     for (let failures = 0; ;) {
-      const request: Request = ["ID", id, "SERIAL", this.#serial++];
+      const request: RequestId = ["ID", id, "SERIAL", this.#serial++];
       const startedAt = now();
-      const waitMs = Math.ceil(Math.min(Math.max(end - startedAt, 0), DAY_MS));
+      const { waitMs } = acquire;
+      let hasEnded = false;
       try {
-        const lease = await this.#awaitGrant(exchange, name, Math.round(ttlMs), waitMs, request);
-        signal.throwIfAborted();
-        if (lease) {
-          return this.#keep(lease, giveBack);
+        const grant = await acquire.request(request, waitMs, this.#acquiring > BURST_SIZE);
+        acquire.cancellation.throwIfAborted();
+        if (grant) {
+          return this.#keep(grant, { isRenewed: acquire.terms.renew, isForJob }, giveBack);
         }
         if (waitMs < DAY_MS) {
-          throw new LockTakenError(timeoutMs ? "WAIT_TIMED_OUT" : "DENIED", `The lock is taken: resource=${name}`);
+          hasEnded = failures === 0 && now() < exchange.deadline;
+          throw acquire.taken();
         }
       } catch (error) {
-        if (error instanceof LockTakenError && now() < deadline && failures === 0) {
+        if (hasEnded || exchange.sentAt === 0) {
           giveBack();
           throw error;
         }
-        // Only failures in quick succession count, so that a standby outlasts any number of outages.
-        failures = now() - startedAt < this.settings.timeoutMs ? failures + 1 : 1;
-        if (!(error instanceof FencegateError && STARTS_AGAIN.includes(error.verdict)) || failures === STARTS_MAX) {
+        // Only failures in quick succession count, so that a candidate outlasts any number of outages.
+        failures = now() - startedAt < this.pool.timeoutMs ? failures + 1 : 1;
+        if (!hasVerdict(error, ...STARTS_AGAIN) || failures === STARTS_MAX) {
           void this.#track(this.#cancel(name, request, giveBack));
           throw error;
         }
@@ -125,50 +175,22 @@ export class Locks {
     }
   }
 
-  async #awaitGrant(
-    exchange: Exchange,
-    name: string,
-    ttlMs: number,
-    waitMs: number,
-    request: Request,
-  ): Promise<Lease | null> {
-    // A number is the position in the queue.
-    let reply: Grant | number | null = 0;
-    while (typeof reply === "number" && now() < exchange.deadline) {
-      reply = await exchange.send<Grant | number | null>(
-        ["FG.ACQUIRE", name, ttlMs, "WAIT", waitMs, ...request, "BLOCK", BLOCK_MS],
-        waitMs ? BLOCK_MS : 0,
-      );
-    }
-    if (!Array.isArray(reply)) {
-      return null;
-    }
-    const [ticket, token, nextOffset] = reply;
-    const lease = { name, ttlMs, ticket, token: BigInt(token.toString()), nextOffset, sentAt: exchange.sentAt };
-    if (now() >= lease.sentAt + ttlMs / 3) {
-      await renew(lease, exchange);
-    }
-    return lease;
-  }
-
-  #keep(lease: Lease, giveBack: () => void): HeldLock {
-    const held = new HeldLock(lease, this.pool, this.settings.timeoutMs, (hasEnded) => {
+  #keep(grant: Grant, use: { isRenewed: boolean; isForJob: boolean }, giveBack: () => void): HeldLock {
+    const held: HeldLock = new HeldLock(this.pool, grant, use, () => {
       this.#held.delete(held);
-      if (hasEnded) {
-        giveBack();
-      }
+      return this.#track(release(this.pool, grant, giveBack));
     });
     this.#held.add(held);
     return held;
   }
 
-  async #cancel(name: string, request: Request, giveBack: () => void): Promise<void> {
-    const exchange = Exchange.within(this.pool, this.settings.timeoutMs);
+  async #cancel(name: string, request: RequestId, giveBack: () => void): Promise<void> {
+    const exchange = new Exchange(this.pool);
     // In an outage each attempt would use up an ID. A lease that nobody cancels expires.
     if (now() >= this.#outageUntil) {
       await exchange.send(["FG.CANCEL", name, ...request]).catch((error: unknown) => {
         if (error instanceof UnreachableError) {
-          this.#outageUntil = now() + this.settings.timeoutMs;
+          this.#outageUntil = now() + this.pool.timeoutMs;
         }
       });
     }

@@ -1,45 +1,55 @@
-import { readFileSync, statSync } from "node:fs";
-import { resolve } from "node:path";
-import { now, warn } from "./exchange.js";
+import { readAgain, readFile, type TextFile, unusable } from "./files.js";
+import { now, warn } from "./runtime.js";
+
+export interface Credentials {
+  name: string;
+  secret: string;
+  file?: TextFile;
+  /** The last two secrets that have worked, newest first. */
+  accepted: string[];
+}
 
 /** How long refusals count as an outage. */
 const GRACE_MS = 60_000;
+const FILE_BYTES_MAX = 4096;
+
+export function readCredentials(path: string): Credentials {
+  const file = readFile("credentials", path, FILE_BYTES_MAX);
+  const [name, secret] = parse(file);
+  return { name, secret, file: file.isRegular ? file : undefined, accepted: [] };
+}
 
 /**
  * A login, which follows its file through the rotation of the secret. If the file is ahead of the servers, logins
  * alternate between its secret and the one that worked before.
  */
 export class Login {
-  readonly name: string;
-  readonly #file: string | undefined;
-  #secret: string;
-  /** The last two, newest first. */
-  #accepted: string[] = [];
+  readonly #credentials: Credentials;
   #refused: string | undefined;
   #refusedSince: number | undefined;
   #hasWarned = false;
 
-  constructor(name: string, secret: string, file?: string) {
-    this.name = name;
-    this.#secret = secret;
-    this.#file = file;
+  /** It keeps the credentials up to date. */
+  constructor(credentials: Credentials) {
+    this.#credentials = credentials;
   }
 
-  static read(file: string): Login {
-    // A pipe can be read only once.
-    return new Login(...parse(file), statSync(file).isFile() ? resolve(file) : undefined);
+  get name(): string {
+    return this.#credentials.name;
   }
 
   /** Reads the file, and returns the secret for a login that starts now. An unusable file changes nothing. */
   nextSecret(): string {
-    if (this.#file) {
-      this.#reload(this.#file);
+    if (this.#credentials.file) {
+      this.#reload(this.#credentials.file);
     }
-    return [this.#secret, ...this.#accepted].find((secret) => secret !== this.#refused) ?? this.#secret;
+    const { secret, accepted } = this.#credentials;
+    return [secret, ...accepted].find((candidate) => candidate !== this.#refused) ?? secret;
   }
 
   onAccepted(secret: string): void {
-    this.#accepted = [secret, ...this.#accepted.filter((other) => other !== secret)].slice(0, 2);
+    const others = this.#credentials.accepted.filter((other) => other !== secret);
+    this.#credentials.accepted = [secret, ...others].slice(0, 2);
     this.#refusedSince = undefined;
   }
 
@@ -47,37 +57,35 @@ export class Login {
   onRefused(secret: string | undefined): boolean {
     this.#refused = secret;
     this.#refusedSince ??= now();
-    return this.#file !== undefined && this.#accepted.length > 0 && now() - this.#refusedSince < GRACE_MS;
+    const { file, accepted } = this.#credentials;
+    return file !== undefined && accepted.length > 0 && now() - this.#refusedSince < GRACE_MS;
   }
 
-  #reload(file: string): void {
+  #reload(file: TextFile): void {
     try {
-      if (!statSync(file).isFile()) {
-        throw new TypeError(`It is not a regular file: file=${file}`);
-      }
-      const [name, secret] = parse(file);
+      const [name, secret] = parse(readAgain(file));
       if (name !== this.name) {
-        throw new TypeError(`A running client cannot change its principal: file=${file} name=${this.name}`);
+        throw new TypeError(`A running client cannot change its principal: file=${file.path} name=${this.name}`);
       }
-      this.#secret = secret;
+      this.#credentials.secret = secret;
       this.#hasWarned = false;
-    } catch (unusable) {
+    } catch (error) {
       if (!this.#hasWarned) {
         this.#hasWarned = true;
-        warn(`The login file is unusable, so its last secret is kept. ${(unusable as Error).message}`);
+        warn(`The login file is unusable, so its last secret is kept. ${(error as Error).message}`);
       }
     }
   }
 }
 
-function parse(file: string): [name: string, secret: string] {
-  const lines = readFileSync(file, "utf8")
+function parse(file: TextFile): [name: string, secret: string] {
+  const lines = file.text
     .split("\n")
     .map((line) => line.trim())
     .filter((line) => line && !line.startsWith("#"));
-  const [, name, secret] = /^([^:\p{C}\uFFFD]*):([^\p{C}\uFFFD]*)$/u.exec(lines.join("\n")) ?? [];
+  const [, name, secret] = /^([^:\p{Cc}\uFFFD]*):([^\p{Cc}\uFFFD]*)$/u.exec(lines.join("\n")) ?? [];
   if (name === undefined || secret === undefined) {
-    throw new TypeError(`A credentials file must be UTF-8, with one line of the form name:secret: file=${file}`);
+    throw unusable(file, "must be UTF-8 or UTF-16, with one line of the form name:secret");
   }
   return [name, secret];
 }

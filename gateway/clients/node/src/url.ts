@@ -1,31 +1,36 @@
-import { readFileSync } from "node:fs";
-import type { ConnectionOptions } from "node:tls";
-import { Login } from "./login.js";
+import { checkType } from "./arguments.js";
+import { millisecondsOf } from "./duration.js";
+import { readFile, type TextFile } from "./files.js";
+import { type Credentials, readCredentials } from "./login.js";
+import { DAY_MS } from "./runtime.js";
 
 export interface Host {
   host: string;
   port: number;
 }
 
+/** It is plain data, which can be sent to another thread. */
 export interface Settings {
   hosts: Host[];
-  login: Login | undefined;
-  tls: ConnectionOptions | undefined;
+  credentials: Credentials | undefined;
+  /** It is undefined without TLS. */
+  tlsFiles: TextFile[] | undefined;
   ttlMs: number;
   timeoutMs: number;
 }
 
-export const DAY_MS = 86_400_000;
+export const TTL_MIN_MS = 50;
 
 const SYNTAX = "fencegate+tls://[name:secret@]host[:port][,host[:port]...][?parameter=value&...], or fencegate+tcp://";
 const URL = /^fencegate\+(tcp|tls):\/\/(?:([^:@]*):([^?]*)@)?([^/?@]+)\/?(?:\?(.*))?$/;
 const HOST = /^(?:\[([\w:.%]+)\]|([\w.-]+))(?::(\d{1,5}))?$/;
 const TLS_PARAMETERS = ["ca", "cert", "key"];
 const PARAMETERS = ["ttl", "timeout", "credentials", "order", ...TLS_PARAMETERS];
-const UNITS_MS: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+const PEM_BYTES_MAX = 4 << 20;
 
 /** No error quotes the URL, because it may hold a secret. */
 export function parse(url = process.env.FENCEGATE_URL || "fencegate+tcp://127.0.0.1"): Settings {
+  checkType("The URL", url, "string");
   const [, scheme, name, secret = "", hosts, query = ""] = URL.exec(url.trim()) ?? [];
   if (hosts === undefined) {
     throw new TypeError(`The URL must name a proxy, as in ${SYNTAX}`);
@@ -39,13 +44,13 @@ export function parse(url = process.env.FENCEGATE_URL || "fencegate+tcp://127.0.
   if (name !== undefined && credentials !== undefined) {
     throw new TypeError("The URL has both name:secret@ and credentials");
   }
-  const login = name === undefined ? undefined : new Login(decodeURIComponent(name), decodeURIComponent(secret));
+  const login = name === undefined ? undefined : { name: decode(name), secret: decode(secret), accepted: [] };
   return {
     hosts: ordered(hosts.split(",").map(hostOf), parameters.get("order") ?? "random"),
-    login: credentials === undefined ? login : Login.read(credentials),
-    tls: scheme === "tls" ? Object.fromEntries(files.map(([key, file]) => [key, readFileSync(file)])) : undefined,
-    ttlMs: millisecondsOf("ttl", parameters.get("ttl") ?? "30s", 50),
-    timeoutMs: millisecondsOf("timeout", parameters.get("timeout") ?? "10s", 100),
+    credentials: credentials === undefined ? login : readCredentials(credentials),
+    tlsFiles: scheme === "tls" ? readPemFiles(files) : undefined,
+    ttlMs: durationOf("ttl", parameters.get("ttl") ?? "30s", TTL_MIN_MS),
+    timeoutMs: durationOf("timeout", parameters.get("timeout") ?? "10s", 100),
   };
 }
 
@@ -64,9 +69,27 @@ function parametersOf(query: string): Map<string, string> {
     if (parameters.has(key)) {
       throw new TypeError(`The URL parameter ${key} is given twice`);
     }
-    parameters.set(key, decodeURIComponent(value));
+    parameters.set(key, decode(value));
   }
   return parameters;
+}
+
+function decode(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    throw new URIError("The URL has an invalid percent-encoding; write % in a value or secret as %25");
+  }
+}
+
+/** Two parameters may name one pipe, which can be read only once. */
+function readPemFiles(paths: [parameter: string, path: string][]): TextFile[] {
+  const files = new Map<string, TextFile>();
+  return paths.map(([parameter, path]) => {
+    const file = files.get(path) ?? readFile(parameter, path, PEM_BYTES_MAX);
+    files.set(path, file);
+    return { ...file, parameter };
+  });
 }
 
 function ordered(hosts: Host[], order: string): Host[] {
@@ -90,11 +113,10 @@ function hostOf(text: string): Host {
   return { host, port };
 }
 
-function millisecondsOf(key: string, text: string, least: number): number {
-  const [, count, unit = ""] = /^(\d{1,9})(ms|s|m|h)$/.exec(text) ?? [];
-  const milliseconds = Number(count) * (UNITS_MS[unit] ?? 0);
+function durationOf(key: string, text: string, least: number): number {
+  const milliseconds = millisecondsOf(text);
   if (!(milliseconds >= least && milliseconds <= DAY_MS)) {
-    throw new TypeError(`The URL parameter ${key} must be ${least}ms to 24h, with the unit ms, s, m or h`);
+    throw new TypeError(`The URL parameter ${key} must be a duration like 500ms, 30s or 1h30m, from ${least}ms to 24h`);
   }
   return milliseconds;
 }

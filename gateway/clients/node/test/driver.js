@@ -5,9 +5,9 @@ import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { connect, FencegateError } from "fencegate";
-import { Redis } from "ioredis";
 
 const locks = new Map();
+const finishes = new Map();
 let gate;
 let gateUrl;
 let redis;
@@ -15,19 +15,30 @@ let redis;
 const print = (message) => console.log(JSON.stringify(message));
 const milliseconds = (seconds) => (seconds === undefined ? undefined : seconds * 1000);
 const describe = (record) => [record.offset, String(record.payload), record.bookmark];
+const concurrently = async (name, tasks, task) =>
+  Promise.all(Array.from({ length: tasks }, (_, index) => task(`${name}/${index}`)));
 
 const operations = {
   async connect({ url }) {
     gate = await connect((gateUrl = url));
   },
-  async lock({ name, ttl, timeout, cancel_after }) {
+  async lock({ name, ttl, timeout, cancel_after, minimum_hold, renew }) {
     const signal = cancel_after === undefined ? undefined : AbortSignal.timeout(cancel_after * 1000);
-    const held = await gate.lock(name, { ttlMs: milliseconds(ttl), timeoutMs: milliseconds(timeout), signal });
+    const held = await gate.lock(name, {
+      ttlMs: milliseconds(ttl),
+      timeoutMs: milliseconds(timeout),
+      minimumHoldMs: milliseconds(minimum_hold),
+      renew,
+      signal,
+    });
     held.signal.addEventListener("abort", () => print({ id: `lost ${name}`, result: held.signal.reason.verdict }));
     locks.set(name, held);
     return String(held.token);
   },
   write: ({ name, payloads, if_next }) => locks.get(name).write(payloads, { ifNext: if_next }),
+  extend: ({ name, ttl }) => locks.get(name).extend(milliseconds(ttl)),
+  trim: ({ name, before }) => locks.get(name).trim(before),
+  delete: ({ name }) => locks.get(name).delete(),
   is_held: ({ name }) => locks.get(name).isHeld,
   release: ({ name }) => locks.get(name).release(),
   async read({ name, bookmark }) {
@@ -45,15 +56,50 @@ const operations = {
   bookmark: ({ name }) => gate.bookmark(name),
   last: async ({ name }) => (await gate.last(name))?.toString(),
   holder: async ({ name }) => (await gate.holder(name))?.token.toString(),
-  lead: ({ name, ttl }) =>
+  lead: ({ name, ttl, stubborn, closes }) =>
     gate.lead(
       name,
       async (held) => {
         print({ id: `elected ${name}`, result: String(held.token) });
-        await sleep(3_600_000, undefined, { signal: held.signal });
+        if (closes) {
+          await gate.close();
+        }
+        try {
+          await sleep(3_600_000, undefined, { signal: held.signal });
+        } finally {
+          if (stubborn) {
+            print({ id: `stopping ${name}`, result: null });
+            await new Promise((resolve) => finishes.set(name, resolve));
+          }
+        }
       },
       { ttlMs: milliseconds(ttl) },
     ),
+  work({ name }) {
+    const job = () => {
+      print({ id: `working ${name}`, result: null });
+      return new Promise((resolve) => finishes.set(name, resolve));
+    };
+    return gate.withLock(name, job, { ttlMs: 3_600_000 });
+  },
+  finish: ({ name }) => finishes.get(name)(),
+  close_on_loss({ name }) {
+    locks.get(name).signal.addEventListener("abort", async () => {
+      await gate.close();
+      print({ id: `closed ${name}`, result: null });
+    });
+  },
+  async burst({ name, tasks, timeout }) {
+    const cycle = (item) => gate.withLock(item, (held) => held.write("x"), { timeoutMs: milliseconds(timeout) });
+    return (await concurrently(name, tasks, cycle)).length;
+  },
+  async lock_many({ name, tasks }) {
+    locks.set(`${name}/*`, await concurrently(name, tasks, (item) => gate.lock(item)));
+  },
+  async release_many({ name }) {
+    await Promise.all(locks.get(`${name}/*`).map((held) => held.release()));
+  },
+  follow_many: async ({ name, tasks }) => (await concurrently(name, tasks, (item) => gate.follow(item).next())).length,
   count: ({ name, tasks }) =>
     Promise.all(
       Array.from({ length: tasks }, () =>
@@ -68,7 +114,7 @@ const operations = {
     return JSON.parse(stdout);
   },
   async cycles({ count, port, scripts }) {
-    redis ??= port && new Redis(port);
+    redis ??= port && new (await import("ioredis")).Redis(port);
     const payload = Buffer.alloc(64);
     const times = [];
     for (let i = 0; i < count; i++) {
@@ -91,6 +137,22 @@ const operations = {
       held.write("a", { if_next: 9 }),
       gate.read(name, "start").next(),
       gate.lock(name, 5000),
+      gate.lock(name, { timeoutMs: "5" }),
+      gate.lock(name, { timeoutMs: null }),
+      gate.lock(name, { ttlMs: "5000" }),
+      gate.lock(name, { minimumHoldMs: true }),
+      gate.lock(name, { renew: "false" }),
+      gate.lock(name, { signal: new AbortController() }),
+      gate.lock(name, new AbortController().signal),
+      gate.withLock(name, Promise.resolve()),
+      gate.lead(name, () => {}, { renew: false }),
+      gate.last(undefined),
+      gate.holder(7),
+      gate.bookmark("\ud800"),
+      gate.read(name, { from: {} }).next(),
+      held.write("a", { ifNext: "3" }),
+      held.trim("1"),
+      held.extend("5000"),
     ];
     return (await Promise.allSettled(calls)).every(({ reason }) => reason instanceof TypeError);
   },

@@ -1,0 +1,136 @@
+import type { Cancellation } from "./cancellation.js";
+import { LockTakenError, UnreachableError } from "./errors.js";
+import { BLOCK_MS, Exchange } from "./exchange.js";
+import { type Lease, renew, renewalTime } from "./lease.js";
+import type { Pool } from "./pool.js";
+import { DAY_MS, now } from "./runtime.js";
+import type { Semaphore } from "./semaphore.js";
+
+export type RequestId = ["ID", string, "SERIAL", number];
+
+export interface Terms {
+  ttlMs: number;
+  timeoutMs: number;
+  minimumHoldMs: number;
+  renew: boolean;
+}
+
+export interface Grant {
+  name: string;
+  token: bigint;
+  nextOffset: number;
+  lease: Lease;
+  /** When the minimum hold time ends. */
+  holdUntil: number;
+}
+
+type Granted = [ticket: Buffer, token: Buffer, nextOffset: number];
+
+/** How long a timed acquire awaits the verdict after its time has passed. */
+const GRACE_MS = 1000;
+
+/** One call that waits for a lock. */
+export class Acquire {
+  readonly exchange: Exchange;
+  readonly #calledAt = now();
+  readonly #end: number;
+
+  constructor(
+    private readonly pool: Pool,
+    readonly name: string,
+    readonly terms: Terms,
+    readonly cancellation: Cancellation,
+  ) {
+    this.#end = this.#calledAt + terms.timeoutMs;
+    this.exchange = new Exchange(pool, { deadline: this.isTry ? undefined : this.#end + GRACE_MS, cancellation });
+  }
+
+  get isTry(): boolean {
+    return this.terms.timeoutMs === 0;
+  }
+
+  /** The rest of the wait, as far as one request can cover it. */
+  get waitMs(): number {
+    return Math.ceil(Math.min(Math.max(this.#end - now(), 0), DAY_MS));
+  }
+
+  /** Waits behind the gate's other acquires of the name. */
+  async awaitTurn(turns: Semaphore): Promise<void> {
+    const lane = this.pool.lanes.acquire;
+    const isContended = (): boolean => !this.isTry && !lane.failure && now() - lane.verdictAt < BLOCK_MS + GRACE_MS;
+    const deadline = (): number => {
+      if (this.isTry) {
+        return Math.max(this.#calledAt, lane.verdictAt) + this.pool.timeoutMs;
+      }
+      return now() < this.#end || isContended() ? this.#end : this.exchange.deadline;
+    };
+    if (!(await turns.take(deadline, this.cancellation))) {
+      const failure = lane.failure ?? `Earlier acquires have no reply: resource=${this.name}`;
+      throw isContended() ? this.taken() : new UnreachableError("UNREACHABLE", failure);
+    }
+    this.exchange.deadline = Math.max(this.exchange.deadline, deadline());
+  }
+
+  /** Returns null if the sequencer has ended the wait. After an error, the request may still be queued or granted. */
+  async request(id: RequestId, waitMs: number, isInBurst: boolean): Promise<Grant | null> {
+    const grantedTtlMs = Math.max(this.terms.ttlMs, this.terms.minimumHoldMs);
+    const blockEnd = this.#end + GRACE_MS / 2;
+    // A command that does not block goes through the window, and shows an unusable proxy sooner. It has BLOCK 1,
+    // because with BLOCK 0 a waiter that dies would not be skipped.
+    for (let mayBlock = waitMs >= this.pool.timeoutMs && !isInBurst; ; mayBlock = true) {
+      const blockMs = mayBlock ? Math.ceil(Math.min(Math.max(blockEnd - now(), 0), BLOCK_MS)) : 0;
+      const reply = await this.exchange.send<Granted | number | null>(
+        ["FG.ACQUIRE", this.name, grantedTtlMs, "WAIT", waitMs, ...id, "BLOCK", Math.max(blockMs, 1)],
+        blockMs,
+      );
+      // A number is the position in the queue.
+      if (typeof reply !== "number") {
+        return reply && this.#accept(reply, grantedTtlMs);
+      }
+      if (now() >= blockEnd) {
+        throw this.taken();
+      }
+    }
+  }
+
+  taken(): LockTakenError {
+    return new LockTakenError(this.isTry ? "DENIED" : "WAIT_TIMED_OUT", `The lock is taken: resource=${this.name}`);
+  }
+
+  async #accept([ticket, token, nextOffset]: Granted, grantedTtlMs: number): Promise<Grant> {
+    const { ttlMs, minimumHoldMs } = this.terms;
+    const holdUntil = now() + minimumHoldMs;
+    const lease = { ticket: ticket.toString(), ttlMs, grantedTtlMs, deadline: this.exchange.sentAt + ttlMs };
+    this.exchange.deadline = Math.max(this.exchange.deadline, now() + GRACE_MS);
+    if (this.isTry && minimumHoldMs > 0) {
+      await this.#checkTick(lease);
+    }
+    if (now() >= renewalTime(lease)) {
+      await renew(lease, this.exchange);
+    }
+    return { name: this.name, token: BigInt(token.toString()), nextOffset, lease, holdUntil };
+  }
+
+  /** Refuses a grant that is so late that another host may have run this tick's job, and its minimum has passed. */
+  async #checkTick(lease: Lease): Promise<void> {
+    const { minimumHoldMs } = this.terms;
+    const delayMs = now() - this.#calledAt;
+    if (delayMs <= minimumHoldMs / 10) {
+      return;
+    }
+    const lastEnd = await this.exchange
+      .send<[agoMs: number, isExact: number] | null>(["FG.LASTEND", lease.ticket])
+      .catch(() => null);
+    this.cancellation.throwIfAborted();
+    if (lastEnd && lastEnd[0] >= now() - this.#calledAt) {
+      return;
+    }
+    if (lastEnd?.[1] === 1) {
+      throw this.taken();
+    }
+    if (delayMs > Math.max(minimumHoldMs / 2, lastEnd ? 100 : 1000)) {
+      const values = `resource=${this.name} delayMs=${Math.round(delayMs)} minimumHoldMs=${minimumHoldMs}`;
+      throw new UnreachableError("UNREACHABLE", `The grant is so late that the job may have run elsewhere: ${values}`);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+import { clearInterval, setInterval } from "node:timers";
+import { DAY_MS } from "./runtime.js";
+
+type Listener = (reason: unknown) => void;
+
+/** All calls share one listener on a signal, because adding one takes time in proportion to their number. */
+const subscriptions = new WeakMap<AbortSignal, Set<Listener>>();
+
+/** Ends a call when any of its signals aborts. Unlike `AbortSignal.any`, it leaves nothing on a long-lived signal. */
+export class Cancellation {
+  readonly #signals: AbortSignal[];
+
+  constructor(...signals: (AbortSignal | undefined)[]) {
+    this.#signals = signals.filter((signal) => !!signal);
+  }
+
+  throwIfAborted(): void {
+    for (const signal of this.#signals) {
+      signal.throwIfAborted();
+    }
+  }
+
+  /**
+   * Awaits the work, or fails with a signal's reason. It keeps the process alive meanwhile. Sockets and their timers
+   * do not, so work that nobody awaits delays no exit.
+   */
+  async race<T>(work: Promise<T>): Promise<T> {
+    const keepAlive = setInterval(() => undefined, DAY_MS);
+    let unsubscribes: (() => void)[] = [];
+    try {
+      return await new Promise((resolve, reject) => {
+        work.then(resolve, reject);
+        this.throwIfAborted();
+        unsubscribes = this.#signals.map((signal) => subscribe(signal, reject));
+      });
+    } finally {
+      clearInterval(keepAlive);
+      for (const unsubscribe of unsubscribes) {
+        unsubscribe();
+      }
+    }
+  }
+}
+
+function subscribe(signal: AbortSignal, listener: Listener): () => void {
+  const listeners = subscriptions.get(signal) ?? new Set();
+  if (listeners.size === 0) {
+    subscriptions.set(signal, listeners);
+    signal.addEventListener("abort", onAbort);
+  }
+  listeners.add(listener);
+  return () => {
+    if (listeners.delete(listener) && listeners.size === 0) {
+      signal.removeEventListener("abort", onAbort);
+    }
+  };
+}
+
+function onAbort(this: AbortSignal): void {
+  for (const listener of subscriptions.get(this) ?? []) {
+    listener(this.reason);
+  }
+}

@@ -1,0 +1,223 @@
+import { connect as connectTcp, type Socket } from "node:net";
+import { setImmediate } from "node:timers";
+import { connect as connectTls } from "node:tls";
+import { FencegateError, hasVerdict, InDoubtError, UnreachableError } from "./errors.js";
+import type { Login } from "./login.js";
+import { encode, ReplyParser, type Words } from "./resp.js";
+import { now } from "./runtime.js";
+import { type SilenceLimit, SilenceTimer } from "./silence.js";
+import type { Tls } from "./tls.js";
+import type { Host } from "./url.js";
+
+export interface Endpoint extends Host {
+  login: Login | undefined;
+  tls: Tls | undefined;
+}
+
+/** The longest round trip that the timers allow for. */
+export const ROUND_TRIP_MAX_MS = 1000;
+
+// The kernel hides how much of a request it has sent, so a request gets the time that a slow link needs.
+const UPLOAD_BYTES_PER_MS = 64;
+const UPLOAD_MAX_MS = 16_000;
+const LARGE_REQUEST_BYTES = 8192;
+
+const KEEP_ALIVE_MS = 30_000;
+/** The proxy and middleboxes close idle connections, which is no failure. */
+const IDLE_MS = 60_000;
+
+/** One connection to a proxy. It logs in, and matches replies to requests. It does not keep the process alive. */
+export class Connection {
+  /** It is undefined during the handshake. A proxy without `FG.MULTIPLEX` runs one command at a time. */
+  mode: "multiplexed" | "serial" | undefined;
+  /** When the handshake or a long transfer last advanced. */
+  progressAt = 0;
+  readonly secret: string | undefined;
+
+  readonly #endpoint: Endpoint;
+  readonly #onClosed: (hasFailed: boolean) => void;
+  readonly #socket: Socket;
+  readonly #parser = new ReplyParser(this.#onReply.bind(this));
+  /** The key is a request's number, or a symbol for a call that awaits the handshake. */
+  readonly #waiting = new Map<number | symbol, (reply: unknown) => void>();
+  #requests = 0;
+  #unansweredBytes = 0;
+  #roundTripMs = ROUND_TRIP_MAX_MS;
+  #receivedAt = now();
+  #isLoggedIn = false;
+  #isDraining = false;
+  #closeCause: string | undefined;
+
+  constructor(endpoint: Endpoint, onClosed: (hasFailed: boolean) => void) {
+    this.#endpoint = endpoint;
+    this.#onClosed = onClosed;
+    const { host, port, login, tls } = endpoint;
+    this.secret = login?.nextSecret();
+    // By default, Node gives up on each but the last address of a name after 250 ms.
+    const options = { host, port, autoSelectFamilyAttemptTimeout: ROUND_TRIP_MAX_MS };
+    this.#socket = tls ? connectTls({ ...options, ...tls.nextOptions(host) }) : connectTcp(options);
+    this.#socket
+      .unref()
+      .on("lookup", () => (this.progressAt = now()))
+      .on("connect", () => (this.progressAt = now()))
+      .on(tls ? "secureConnect" : "connect", this.#sendHandshake.bind(this))
+      .on("data", this.#onData.bind(this))
+      .on("error", (error: Error & { errors?: Error[] }) => {
+        this.close(String(error.errors ?? error));
+      })
+      .on("end", () => {
+        this.close("the proxy has closed the connection");
+      });
+  }
+
+  get isClosed(): boolean {
+    return this.#closeCause !== undefined;
+  }
+
+  /** Awaits the handshake. Each of its steps may take the timeout. */
+  async ready(timeoutMs: number): Promise<void> {
+    if (!this.mode) {
+      this.#checkOpen();
+      await this.#awaitReply(Symbol(), { timeoutMs });
+    }
+  }
+
+  /** Sends a command once. It fails with `InDoubtError` if it was sent and has no reply. */
+  async send(words: Words, limit: SilenceLimit, isBlocking: boolean): Promise<unknown> {
+    this.#checkOpen();
+    const request = encode(words);
+    const sentAt = now();
+    this.#write(request);
+    // A blocking command stays unanswered long after it has arrived.
+    const bytes = isBlocking ? 0 : request.length;
+    this.#unansweredBytes += bytes;
+    const linkMs = this.#roundTripMs + Math.min(this.#unansweredBytes / UPLOAD_BYTES_PER_MS, UPLOAD_MAX_MS);
+    try {
+      const reply = await this.#awaitReply(this.#requests++, { ...limit, timeoutMs: limit.timeoutMs + linkMs });
+      this.#roundTripMs = Math.min(this.#roundTripMs, now() - sentAt);
+      if (bytes >= LARGE_REQUEST_BYTES) {
+        this.progressAt = now();
+      }
+      return reply;
+    } finally {
+      this.#unansweredBytes -= bytes;
+    }
+  }
+
+  /** Closes the connection once nobody awaits a reply. */
+  drain(): void {
+    this.#isDraining = true;
+    if (this.#waiting.size === 0) {
+      this.close("the gate has moved to another proxy");
+    }
+  }
+
+  /** Fails the waiting calls, with the proxy's refusal if there is one. */
+  close(cause: string, refusal?: FencegateError): void {
+    if (this.isClosed) {
+      return;
+    }
+    const wasIdle = this.#waiting.size === 0 && now() - this.#receivedAt > IDLE_MS;
+    this.#closeCause = cause;
+    this.#socket.destroy();
+    for (const settle of this.#waiting.values()) {
+      settle(refusal ?? this.#noReply(cause));
+    }
+    this.#onClosed(!wasIdle && !this.#isDraining);
+  }
+
+  #checkOpen(): void {
+    if (this.#closeCause !== undefined) {
+      throw new UnreachableError("UNREACHABLE", this.#noReply(this.#closeCause).detail);
+    }
+  }
+
+  #write(request: Buffer): void {
+    // Concurrent requests share a system call.
+    if (this.#unansweredBytes > 0 && this.#socket.writableCorked === 0) {
+      this.#socket.cork();
+      setImmediate(() => {
+        this.#socket.uncork();
+      });
+    }
+    this.#socket.write(request);
+  }
+
+  #awaitReply(key: number | symbol, limit: SilenceLimit): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      const timer = new SilenceTimer(this, limit, () => {
+        settle(this.#noReply("timeout"));
+      });
+      const settle = (reply: unknown): void => {
+        timer.stop();
+        this.#waiting.delete(key);
+        if (reply instanceof FencegateError) {
+          reject(reply);
+        } else {
+          resolve(reply);
+        }
+        if (this.#isDraining) {
+          this.drain();
+        }
+      };
+      this.#waiting.set(key, settle);
+    });
+  }
+
+  #sendHandshake(): void {
+    this.progressAt = now();
+    const { login } = this.#endpoint;
+    const auth = login && this.secret !== undefined ? [encode(["AUTH", login.name, this.secret])] : [];
+    this.#socket.setNoDelay().setKeepAlive(true, KEEP_ALIVE_MS);
+    this.#socket.write(Buffer.concat([...auth, encode(["FG.MULTIPLEX"])]));
+  }
+
+  #onData(chunk: Buffer): void {
+    this.#receivedAt = now();
+    try {
+      this.#parser.push(chunk);
+    } catch (error) {
+      this.close((error as Error).message);
+    }
+    if (this.mode && this.#parser.isInReply) {
+      this.progressAt = now();
+    }
+  }
+
+  #onReply(reply: unknown): void {
+    if (this.isClosed) {
+      return;
+    }
+    if (!this.mode) {
+      this.#onHandshakeReply(reply);
+    } else if (this.mode === "serial") {
+      this.#waiting.get(this.#requests - 1)?.(reply);
+    } else if (Array.isArray(reply)) {
+      this.#waiting.get(reply[0] as number)?.(reply[1]);
+    } else {
+      this.close(String(reply));
+    }
+  }
+
+  #onHandshakeReply(reply: unknown): void {
+    const isOfLogin = this.secret !== undefined && !this.#isLoggedIn;
+    const isSerial = !isOfLogin && hasVerdict(reply, "ERR");
+    if (reply instanceof FencegateError && !isSerial) {
+      this.close(reply.message, reply);
+    } else if (isOfLogin) {
+      this.#isLoggedIn = true;
+      this.#endpoint.login?.onAccepted(this.secret);
+    } else {
+      this.mode = isSerial ? "serial" : "multiplexed";
+      this.#roundTripMs = Math.min(this.#roundTripMs, now() - this.progressAt);
+      for (const settle of this.#waiting.values()) {
+        settle(undefined);
+      }
+    }
+  }
+
+  #noReply(cause: string): FencegateError {
+    const detail = `No reply from the proxy: host=${this.#endpoint.host} port=${this.#endpoint.port} cause=${cause}`;
+    return this.mode ? new InDoubtError("IN_DOUBT", detail) : new UnreachableError("UNREACHABLE", detail);
+  }
+}

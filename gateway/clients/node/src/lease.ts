@@ -1,0 +1,94 @@
+import { clearTimeout } from "node:timers";
+import { Cancellation } from "./cancellation.js";
+import { FencegateError, hasVerdict } from "./errors.js";
+import { Exchange } from "./exchange.js";
+import type { Pool } from "./pool.js";
+import { now, timerAt } from "./runtime.js";
+
+/** What a thread needs to renew a lease. */
+export interface Lease {
+  ticket: string;
+  readonly ttlMs: number;
+  /** The TTL of the acquire, which also covers the minimum hold time. */
+  readonly grantedTtlMs: number;
+  /** The lease lasts at least until then. */
+  deadline: number;
+}
+
+type Renewed = [remainingMs: number, ticket: Buffer];
+
+export function renewalTime(lease: Lease): number {
+  return lease.deadline - (lease.ttlMs * 2) / 3;
+}
+
+/** Makes a lease last for a TTL from now, unless it already lasts longer. */
+export async function renew(lease: Lease, exchange: Exchange, ttlMs = lease.ttlMs): Promise<void> {
+  const [remainingMs, ticket] = await sendRenewal(lease, exchange, ttlMs);
+  lease.ticket = ticket.toString();
+  lease.deadline = Math.max(lease.deadline, exchange.sentAt + Math.min(ttlMs, remainingMs));
+}
+
+async function sendRenewal(lease: Lease, exchange: Exchange, ttlMs: number): Promise<Renewed> {
+  if (ttlMs !== lease.grantedTtlMs) {
+    try {
+      return await exchange.send(["FG.RENEW", lease.ticket, "TTL", ttlMs]);
+    } catch (error) {
+      if (!hasVerdict(error, "MALFORMED")) {
+        throw error;
+      }
+    }
+  }
+  if (ttlMs > lease.grantedTtlMs) {
+    const limit = `This proxy extends a lease by at most its TTL of ${lease.grantedTtlMs} ms`;
+    throw new FencegateError("UNSUPPORTED", `${limit}. Upgrade the proxy, or acquire with a longer TTL.`);
+  }
+  return exchange.send(["FG.RENEW", lease.ticket]);
+}
+
+export interface RenewalListener {
+  /** It is called before each renewal. */
+  hasExpired(): boolean;
+  onRenewed(): void;
+  onFailure(error: Error): void;
+}
+
+/** Renews a lease on this thread, until it is stopped or the lease has expired. */
+export class Renewer {
+  #timer: NodeJS.Timeout | undefined;
+  #running: AbortController | undefined;
+
+  constructor(
+    private readonly pool: Pool,
+    private readonly lease: Lease,
+    private readonly listener: RenewalListener,
+  ) {}
+
+  startAt(time: number): void {
+    this.#timer = timerAt(time, () => void this.#renew());
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+    this.#running?.abort();
+  }
+
+  async #renew(): Promise<void> {
+    if (this.listener.hasExpired()) {
+      return;
+    }
+    const { deadline, ttlMs } = this.lease;
+    const { signal } = (this.#running = new AbortController());
+    const timeoutMs = Math.min(this.pool.timeoutMs, ttlMs);
+    try {
+      await renew(this.lease, new Exchange(this.pool, { timeoutMs, deadline, cancellation: new Cancellation(signal) }));
+      signal.throwIfAborted();
+      this.startAt(renewalTime(this.lease));
+      this.listener.onRenewed();
+    } catch (error) {
+      if (!signal.aborted) {
+        this.startAt(now() + ttlMs / 10);
+        this.listener.onFailure(error as Error);
+      }
+    }
+  }
+}

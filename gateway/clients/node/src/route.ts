@@ -1,0 +1,189 @@
+import type { Cancellation } from "./cancellation.js";
+import { Connection, type Endpoint } from "./connection.js";
+import { FencegateError, hasVerdict, LoginRefusedError, UnreachableError } from "./errors.js";
+import type { Channel, Lane } from "./lanes.js";
+import type { Words } from "./resp.js";
+import { now } from "./runtime.js";
+
+/** One sending of a command. */
+export interface Attempt {
+  readonly words: Words;
+  readonly lane: Lane;
+  readonly isBlocking: boolean;
+  readonly handshakeMs: number;
+  readonly timeoutMs: number;
+  readonly extensionMs: number;
+  /** It prevents the sending. A command that is sent keeps its timer, so that a silent proxy is still noticed. */
+  readonly cancellation: Cancellation;
+  sentAt?: number;
+  /** Whether it has failed in a way that another proxy may not. */
+  isProxyAtFault?: boolean;
+}
+
+const IDLE_MAX = 32;
+
+/** A gate's connections to one proxy, until that fails. */
+export class Route {
+  /** A route that has failed takes no new commands. */
+  hasFailed = false;
+
+  readonly #shared = new Map<Channel, Connection>();
+  /** It is set once the proxy has turned out to need a connection for each command. */
+  #idle: Connection[] | undefined;
+  #probing: Promise<boolean> | undefined;
+
+  /** @param open the open connections of all the gate's routes */
+  constructor(
+    private readonly endpoint: Endpoint,
+    private readonly open: Set<Connection>,
+  ) {}
+
+  async send(attempt: Attempt): Promise<unknown> {
+    if (!this.#idle) {
+      const connection = this.#sharedConnection(attempt.lane.channel);
+      await this.#observe(connection.ready(attempt.handshakeMs), connection, attempt);
+      if (connection.mode === "multiplexed") {
+        return this.#sendOn(connection, attempt);
+      }
+      this.#switchToSerial();
+    }
+    if (attempt.isBlocking) {
+      return this.#sendAlone(attempt);
+    }
+    const deadline = now() + attempt.timeoutMs;
+    if (!(await attempt.lane.serialWindow.take(() => deadline, attempt.cancellation))) {
+      throw this.#unsent("earlier commands have no reply");
+    }
+    try {
+      return await this.#sendAlone(attempt);
+    } finally {
+      attempt.lane.serialWindow.give();
+    }
+  }
+
+  #switchToSerial(): void {
+    this.#idle ??= [];
+    for (const [channel, connection] of this.#shared) {
+      if (connection.mode === "serial") {
+        this.#shared.delete(channel);
+        this.#idle.push(connection);
+      }
+    }
+  }
+
+  async #sendAlone(attempt: Attempt): Promise<unknown> {
+    this.#checkUsable();
+    const idle = this.#idle?.pop();
+    const connection = idle && !idle.isClosed ? idle : this.#connect();
+    try {
+      await this.#observe(connection.ready(attempt.handshakeMs), connection, attempt);
+      return await this.#sendOn(connection, attempt);
+    } finally {
+      if (!this.hasFailed && this.#idle && this.#idle.length < IDLE_MAX) {
+        this.#idle.push(connection);
+      } else {
+        connection.drain();
+      }
+    }
+  }
+
+  #sendOn(connection: Connection, attempt: Attempt): Promise<unknown> {
+    const { words, timeoutMs, extensionMs, isBlocking } = attempt;
+    attempt.cancellation.throwIfAborted();
+    attempt.sentAt = now();
+    // The commands that are late together share one probe.
+    const probe = (): Promise<boolean> =>
+      (this.#probing ??= this.#probe(connection, extensionMs).finally(() => (this.#probing = undefined)));
+    const extension = extensionMs > 0 ? { ms: extensionMs, probe } : undefined;
+    return this.#observe(connection.send(words, { timeoutMs, extension }, isBlocking), connection, attempt);
+  }
+
+  /** Returns whether the proxy responds. */
+  async #probe(late: Connection, timeoutMs: number): Promise<boolean> {
+    if (this.hasFailed) {
+      return false;
+    }
+    // A login needs the servers, which may be slow. Without one, even a refusal shows that the proxy is alive.
+    const connection =
+      late.mode === "multiplexed" ? late : new Connection({ ...this.endpoint, login: undefined }, () => undefined);
+    try {
+      await connection.ready(timeoutMs);
+      await connection.send(["PING"], { timeoutMs }, false);
+      return true;
+    } catch (error) {
+      return !hasVerdict(error, "UNREACHABLE", "IN_DOUBT");
+    } finally {
+      if (connection !== late) {
+        connection.drain();
+      }
+    }
+  }
+
+  /** Awaits a step of an attempt, and fails the route if this proxy may be the cause of its error. */
+  async #observe<T>(step: Promise<T>, connection: Connection, attempt: Attempt): Promise<T> {
+    try {
+      return await step;
+    } catch (error) {
+      if (!connection.mode || isFaultOfProxy(error, attempt.words)) {
+        attempt.isProxyAtFault = true;
+        this.#fail();
+      }
+      const { login } = this.endpoint;
+      if (error instanceof LoginRefusedError && login?.onRefused(connection.secret)) {
+        const refusal = `The login is no longer accepted: name=${login.name} cause=${error.message}`;
+        throw new UnreachableError("UNREACHABLE", refusal);
+      }
+      throw error;
+    }
+  }
+
+  #sharedConnection(channel: Channel): Connection {
+    let connection = this.#shared.get(channel);
+    if (!connection || connection.isClosed) {
+      connection = this.#connect();
+      this.#shared.set(channel, connection);
+    }
+    return connection;
+  }
+
+  #connect(): Connection {
+    const connection = new Connection(this.endpoint, (hasFailed) => {
+      this.open.delete(connection);
+      // A stopping proxy closes its connections one by one, and still accepts new ones.
+      if (hasFailed) {
+        this.#fail();
+      }
+    });
+    this.open.add(connection);
+    return connection;
+  }
+
+  #fail(): void {
+    this.hasFailed = true;
+    for (const connection of [...this.#shared.values(), ...(this.#idle ?? [])]) {
+      connection.drain();
+    }
+  }
+
+  #checkUsable(): void {
+    if (this.hasFailed) {
+      throw this.#unsent("an earlier command has failed");
+    }
+  }
+
+  #unsent(cause: string): FencegateError {
+    const { host, port } = this.endpoint;
+    return new UnreachableError("UNREACHABLE", `The command was not sent: host=${host} port=${port} cause=${cause}`);
+  }
+}
+
+function isFaultOfProxy(error: unknown, [command]: Words): boolean {
+  if (hasVerdict(error, "ERR")) {
+    // The package can do without this command, which an older proxy lacks.
+    return command !== "FG.LASTEND";
+  }
+  return (
+    error instanceof LoginRefusedError ||
+    hasVerdict(error, "IN_DOUBT", "UNREACHABLE", "RECOVERING", "TOO_MANY_CONNECTIONS")
+  );
+}

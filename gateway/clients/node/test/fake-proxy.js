@@ -1,0 +1,48 @@
+import { once } from "node:events";
+import { createServer } from "node:net";
+import { createServer as createTlsServer } from "node:tls";
+import { ReplyParser } from "../dist/resp.js";
+
+const GRANT = "*3\r\n$6\r\nticket\r\n$1\r\n7\r\n:0\r\n";
+
+export const grantAll = (command) => (command === "FG.ACQUIRE" ? GRANT : "+OK\r\n");
+
+/**
+ * Starts a proxy for one test. `replyTo` returns the reply to a command, or nothing for silence, and `deliver` writes
+ * it. The result has the `host` for a URL, the open `sockets`, and the `commands` so far.
+ */
+export async function startProxy(
+  context,
+  { replyTo = grantAll, deliver = (socket, text) => socket.write(text), tls } = {},
+) {
+  const sockets = new Set();
+  const commands = [];
+  const serve = (socket) => {
+    let number;
+    const parser = new ReplyParser((words) => {
+      const command = String(words[0]);
+      const prefix = number === undefined ? "" : `*2\r\n:${number++}\r\n`;
+      const reply = replyTo(command, socket);
+      commands.push(command);
+      if (command === "FG.MULTIPLEX" && reply === "+OK\r\n") {
+        number = 0;
+      }
+      if (reply) {
+        deliver(socket, prefix + reply);
+      }
+    });
+    sockets.add(socket);
+    socket.setNoDelay();
+    socket.on("data", (chunk) => parser.push(chunk));
+    socket.on("error", () => socket.destroy());
+    socket.on("close", () => sockets.delete(socket));
+  };
+  const server = tls ? createTlsServer(tls, serve) : createServer(serve);
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  context.after(() => {
+    server.close();
+    sockets.forEach((socket) => socket.destroy());
+  });
+  const { port } = server.address();
+  return { host: `127.0.0.1:${port}`, port, sockets, commands };
+}

@@ -1,0 +1,73 @@
+// Links and proxies that the scenarios' real servers cannot play.
+import assert from "node:assert/strict";
+import { describe, test } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
+import { Gate, LoginRefusedError } from "../dist/index.js";
+import { grantAll, startProxy } from "./fake-proxy.js";
+
+function gateOf(context, proxies, timeout = "10s") {
+  const hosts = proxies.map(({ host }) => host).join();
+  const gate = new Gate(`fencegate+tcp://alice:secret@${hosts}?order=listed&timeout=${timeout}`);
+  context.after(() => gate.close());
+  return gate;
+}
+
+const tokenOf = (gate, options) => gate.withLock("a", (held) => held.token, options);
+
+const UNUSABLE = {
+  silent: () => undefined,
+  "closing each connection": (_, socket) => void socket.destroy(),
+  "a web server": () => "HTTP/1.1 400 Bad Request\r\n\r\n",
+  "a Redis server": (command) => (command === "AUTH" ? "+OK\r\n" : "-ERR unknown command\r\n"),
+  overloaded: () => "-OVERLOADED too many principals\r\n",
+  "refusing the login": () => "-WRONG_CREDENTIALS no\r\n",
+  "cut off from the servers": (command) => (command === "FG.ACQUIRE" ? undefined : grantAll(command)),
+};
+
+describe("a gate", { concurrency: true, timeout: 60_000 }, () => {
+  for (const [state, replyTo] of Object.entries(UNUSABLE)) {
+    for (const timeoutMs of [0, 2000]) {
+      test(`passes a proxy that is ${state}, with timeoutMs ${timeoutMs}`, async (context) => {
+        const proxies = [await startProxy(context, { replyTo }), await startProxy(context)];
+        assert.equal(await tokenOf(gateOf(context, proxies, timeoutMs ? "10s" : "3s"), { timeoutMs }), 7n);
+      });
+    }
+  }
+
+  test("reports a login that every proxy has refused once", async (context) => {
+    const proxy = await startProxy(context, { replyTo: UNUSABLE["refusing the login"] });
+    await assert.rejects(gateOf(context, [proxy, proxy]).lock("a"), LoginRefusedError);
+    assert.equal(proxy.commands.filter((command) => command === "AUTH").length, 2);
+  });
+
+  test("leaves a silent proxy although each call is cancelled early", async (context) => {
+    const proxies = [await startProxy(context, { replyTo: UNUSABLE.silent }), await startProxy(context)];
+    const gate = gateOf(context, proxies, "3s");
+    let token;
+    while (!token && !context.signal.aborted) {
+      token = await tokenOf(gate, { signal: AbortSignal.timeout(300) }).catch(() => undefined);
+    }
+    assert.equal(token, 7n);
+  });
+
+  for (const timeoutMs of [0, 500]) {
+    test(`gets a free lock at a round trip of 800 ms, with timeoutMs ${timeoutMs}`, async (context) => {
+      const deliver = (socket, text) => delay(800).then(() => socket.write(text));
+      const proxy = await startProxy(context, { deliver });
+      assert.equal(await tokenOf(gateOf(context, [proxy]), { timeoutMs }), 7n);
+      assert.deepEqual(proxy.commands, ["AUTH", "FG.MULTIPLEX", "FG.ACQUIRE", "FG.RELEASE"]);
+    });
+  }
+
+  test("awaits a reply that arrives byte by byte for longer than the timeout", async (context) => {
+    const replyTo = (command) => (command === "FG.GET" ? "*3\r\n:0\r\n$1\r\n7\r\n$6\r\nsl\r\now\r\n" : "+OK\r\n");
+    const deliver = async (socket, text) => {
+      for (const part of text.startsWith("*") ? text : [text]) {
+        socket.write(part);
+        await delay(100);
+      }
+    };
+    const gate = gateOf(context, [await startProxy(context, { replyTo, deliver })], "3s");
+    assert.equal(String(await gate.last("a")), "sl\r\now");
+  });
+});
