@@ -11,7 +11,7 @@ import io.fencegate.core.grant.Verdict;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Internal: a non-blocking read. A client supports one read per partition at a time, blocking or not.
+ * Internal: a non-blocking read. Several may be in progress at once.
  *
  * <p>Use it on the client's thread.
  */
@@ -20,7 +20,9 @@ public final class PendingRead {
     private final String resource;
     private final RetryTimer retry;
     private GatewaySession session;
+    private GatewayReply received;
     private Verdict transientRefusal;
+    private int attempts;
 
     /**
      * Starts a read.
@@ -81,28 +83,59 @@ public final class PendingRead {
         }
     }
 
+    /**
+     * Returns when the read last came closer to its response. A repeated read makes no progress, so that it times out.
+     *
+     * @param sinceNs the earliest time to return
+     * @return a time of the monotonic clock
+     */
+    public long progressNs(final long sinceNs) {
+        return attempts > 1 ? sinceNs : link.progressNs(sinceNs);
+    }
+
     private LastRecord pollRecord() {
-        if (session != null && session.reply() != null) {
-            return onReply(session.reply());
-        }
         final long nowNs = link.timer().nowNs();
+        if (received != null) {
+            return takeReply(nowNs);
+        }
         if (session == null || session.isLost()) {
-            final GatewaySession active = link.session();
-            if (active != null && active.offerRead(resource)) {
-                session = active;
-                retry.next(nowNs);
-            }
-        } else if (retry.isLate(nowNs)) {
+            start(nowNs);
+        } else if (isOverdue(nowNs)) {
             transientRefusal = null;
             session.onOverdue("timedOut=read");
         }
         return null;
     }
 
-    private LastRecord onReply(final GatewayReply reply) {
+    private void start(final long nowNs) {
+        // Another read may have ended meanwhile, and withdrawn the request.
+        link.requestSession(true);
+        final GatewaySession active = link.session();
+        if (active == null) {
+            return;
+        }
+        if (!active.isReading()) {
+            retry.next(nowNs);
+        }
+        if (active.tryStartRead(resource, reply -> received = reply)) {
+            session = active;
+            attempts++;
+        }
+    }
+
+    private boolean isOverdue(final long nowNs) {
+        final long attemptNs = link.settings().times().attemptTimeoutNs();
+        final long delayNs = link.address().linkDelayNs();
+        return session.silentNs(attemptNs + delayNs) >= attemptNs && retry.isLate(nowNs - delayNs);
+    }
+
+    private LastRecord takeReply(final long nowNs) {
+        final GatewayReply reply = received;
         retry.onAnswered();
+        retry.start(nowNs);
         if (reply.verdict() == Verdict.RECOVERING || reply.verdict() == Verdict.OVERLOADED) {
             transientRefusal = reply.verdict();
+            received = null;
             session = null;
             return null;
         }

@@ -113,7 +113,7 @@ public class FencedLock implements Lock {
     }
 
     /**
-     * Waits for the lock for a limited time. If no server has responded by then, it waits up to one more second, so
+     * Waits for the lock for a limited time. If no server has responded by then, it waits up to one more second of silence, so
      * that a short wait still acquires a free lock. It then logs a warning and returns false, unless
      * {@link #throwOnOutage()} was called.
      */

@@ -100,7 +100,7 @@ public final class FencedMutex {
     }
 
     /**
-     * Waits for the lock for a limited time. If no server has responded by then, it waits up to one more second.
+     * Waits for the lock for a limited time. If no server has responded by then, it waits up to one more second of silence.
      * With a wait of zero, a {@linkplain #withMinimumHold minimum hold time} or {@link #forJob()} raises that second to
      * the connection's timeout.
      *

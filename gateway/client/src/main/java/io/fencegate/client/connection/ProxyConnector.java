@@ -81,7 +81,7 @@ final class ProxyConnector implements ClientSource {
 
     @Override
     public void connectLater() {
-        pending = new RelayLink(proxies, config.login(), sleeper);
+        pending = new RelayLink(proxies, config.login(), sleeper).fitTo(config.callTimeoutNs());
     }
 
     @Override
@@ -100,7 +100,7 @@ final class ProxyConnector implements ClientSource {
             if (current != null && !current.isOutdated()) {
                 return null;
             }
-            pending = new RelayLink(proxies, config.login(), sleeper);
+            pending = new RelayLink(proxies, config.login(), sleeper).fitTo(config.callTimeoutNs());
             failedSearches = 0;
         }
         if (!pending.checkConnection()) {

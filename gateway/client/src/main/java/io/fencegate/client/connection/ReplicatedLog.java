@@ -169,7 +169,7 @@ public final class ReplicatedLog implements AutoCloseable {
     private HeldLog tryHold(final HeldLock lock, final long limitNs) throws InterruptedException {
         final CatchUpDeadline deadline = new CatchUpDeadline();
         try {
-            deadline.start(lock, limitNs);
+            deadline.start(lock, limitNs + reads.exchangeDelayNs());
             final HeldLog next = new HeldLog(this, replica, lock);
             // A full heap ends tenures, and must not keep the log from following again.
             final Runnable close = next::close;

@@ -62,6 +62,7 @@ public final class FetchLink implements AutoCloseable {
     private String lossReason = "reply=none";
     private long nowNs;
     private long usedNs;
+    private long servedNs;
     private long delayedNs;
     private long correlationId;
     private long responses;
@@ -159,8 +160,8 @@ public final class FetchLink implements AutoCloseable {
             isTimeoutStale = false;
             timeout.next(nowNs + (immediateCount == 0 && isEstablished ? WAIT_NS : 0));
         }
-        final boolean isLate = (!isEstablished || !inFlight.isEmpty() || !due.isEmpty())
-                && timeout.isLate(nowNs - gateway.loadDelayNs());
+        final boolean isLate =
+                (!isEstablished || !inFlight.isEmpty() || !due.isEmpty()) && timeout.isLate(nowNs - delayNs());
         if (isOverdue && !isLate) {
             CloseHelper.close(finder);
         }
@@ -172,6 +173,10 @@ public final class FetchLink implements AutoCloseable {
         } else if (isEstablished && inFlight.isEmpty() && due.isEmpty()) {
             isTimeoutStale = true;
         }
+    }
+
+    private long delayNs() {
+        return isEstablished ? gateway.loadDelayNs() + gateway.linkDelayNs() : gateway.startDelayNs();
     }
 
     private int send() {
@@ -254,6 +259,7 @@ public final class FetchLink implements AutoCloseable {
     }
 
     private void drop() {
+        inFlight.values().forEach(request -> request.isRetrying = true);
         lossReason = connection.lossReason();
         connection.close();
         connection = null;
@@ -283,6 +289,11 @@ public final class FetchLink implements AutoCloseable {
             remove(request);
             request.onProgress();
         }
+    }
+
+    /** Returns the time since the last response. Those to follows at their tails do not count, as they never end. */
+    long unservedNs() {
+        return isEstablished ? nowNs - servedNs : Long.MAX_VALUE;
     }
 
     boolean hasRequests() {
@@ -369,7 +380,13 @@ public final class FetchLink implements AutoCloseable {
         }
 
         private void afterResponse(final LinkRequest request, final boolean isServed, final Verdict verdict) {
+            request.isRetrying = !isServed;
             if (isServed) {
+                if (!request.isLongPoll
+                        || request instanceof CursorRequest read
+                                && read.cursor().isBehind()) {
+                    servedNs = nowNs;
+                }
                 backoff.onSuccess();
                 lossReason = "reply=none";
                 if (request.isEnded()) {

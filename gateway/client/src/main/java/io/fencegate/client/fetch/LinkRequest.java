@@ -9,11 +9,12 @@ import io.fencegate.core.grant.Verdict;
  * <p>Used on the client's thread.
  */
 public abstract class LinkRequest {
-    /** Null while it is on no link. This and the next two fields belong to the link. */
+    /** Null while it is on no link. This and the next three fields belong to the link. */
     FetchLink link;
 
     boolean isQueued;
     boolean isLongPoll;
+    boolean isRetrying;
 
     private Runnable observer = () -> {};
     private long responses;
@@ -28,6 +29,11 @@ public abstract class LinkRequest {
     /** Returns the number of responses that were not transient refusals, which shows progress. */
     public final long responses() {
         return responses;
+    }
+
+    /** Returns how much of a wait that lasts until now was not spent behind the responses to other requests. */
+    public final long silentNs(final long waitedNs) {
+        return link == null || isRetrying ? waitedNs : Math.min(waitedNs, link.unservedNs());
     }
 
     /** Leaves the link. The response to a request in flight is ignored. */

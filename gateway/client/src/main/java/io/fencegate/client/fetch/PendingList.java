@@ -77,6 +77,15 @@ public final class PendingList {
         return partitions.stream().mapToLong(LinkRequest::responses).sum();
     }
 
+    /** Returns the longest {@link LinkRequest#silentNs} of the partitions that have yet to respond. */
+    public long silentNs(final long waitedNs) {
+        return partitions.stream()
+                .filter(request -> !request.isEnded())
+                .mapToLong(request -> request.silentNs(waitedNs))
+                .max()
+                .orElse(waitedNs);
+    }
+
     /** Returns whether {@link #result} may be called. */
     public boolean isEnded() {
         return !partitions.isEmpty() && partitions.stream().allMatch(PageRequest::isEnded)

@@ -215,7 +215,7 @@ public final class GatewayLink implements AutoCloseable {
         return address;
     }
 
-    /** Returns the attempt timer of reads, of which one at a time is in progress. */
+    /** Returns the attempt timer that all reads share. Each response restarts it. */
     public RetryTimer readRetry() {
         return readRetry;
     }
@@ -303,7 +303,7 @@ public final class GatewayLink implements AutoCloseable {
         } else if (wasConnecting && !session.isConnecting()) {
             // A gateway that appears at the end of an attempt gets a whole timeout to respond.
             helloRetry.next(nowNs);
-        } else if (!session.isLost() && helloRetry.isLate(nowNs - address.loadDelayNs())) {
+        } else if (!session.isLost() && helloRetry.isLate(nowNs - address.startDelayNs())) {
             session.lose("timedOut=Hello");
         }
         if (session.isLost()) {
@@ -363,7 +363,8 @@ public final class GatewayLink implements AutoCloseable {
     private boolean isLeaderWanted(final long nowNs) {
         if (session != null) {
             neededNs = nowNs;
-            final boolean isSilent = silence.isSilent(nowNs, session.isWaiting(), session.responses());
+            final boolean isSilent = silence.isSilent(nowNs, session.isWaiting(), session.responses())
+                    && silence.exceeds(nowNs, address.linkDelayNs());
             return isSilent && silence.silentNs(nowNs) >= address.loadDelayNs() / 3 || isOverdue(nowNs);
         }
         if (isNeeded()) {
@@ -443,6 +444,16 @@ public final class GatewayLink implements AutoCloseable {
         CloseHelper.close(session);
         session = null;
         backoff.onFailure(nowNs);
+    }
+
+    /** Returns {@link SessionChannel#progressNs} of the active session, or else {@code sinceNs}. */
+    public long progressNs(final long sinceNs) {
+        return session() == null ? sinceNs : session.progressNs(sinceNs);
+    }
+
+    /** Returns whether a login delays the first response. Deriving its key can take a new JVM over a second. */
+    public boolean isLoggingIn() {
+        return session == null ? finder != null && finder.isLoggingIn() : session.isLoggingIn();
     }
 
     /** Returns the active session, or null. */

@@ -236,6 +236,16 @@ public final class GatewayPlace {
         return relayed == null ? 0 : relayed.link().loadDelayNs();
     }
 
+    /** Returns {@link RelayLink#linkDelayNs()}, or 0 without a proxy. */
+    public long linkDelayNs() {
+        return relayed == null ? 0 : relayed.link().linkDelayNs();
+    }
+
+    /** Returns how much longer a session may take to start, because of a proxy's load or distance. */
+    public long startDelayNs() {
+        return relayed == null ? 0 : Math.max(loadDelayNs(), relayed.link().exchangeDelayNs());
+    }
+
     /** Limits the sleep after this duty cycle, if the client sleeps on a proxy's socket. */
     public void pollWithin(final long durationNs) {
         if (relayed != null) {

@@ -4,7 +4,7 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Verdict;
 
 /**
- * The response to a read. A client waits for one at a time.
+ * The response to a read.
  *
  * <p>Immutable, except for the payload array, which is a copy.
  *

@@ -15,6 +15,7 @@ import io.fencegate.core.grant.Verdict;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -69,6 +70,10 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private boolean isOpenAndWriteSupported = true;
     private boolean isWriteRunSupported;
     private boolean mayDelayWrites;
+    private boolean hasStartedLogin;
+
+    /** Null until the first read. */
+    private ReadPipeline reads;
 
     /** The number of responses by which any refusal of {@code UseWriteRuns} has arrived, or 0 until that is sent. */
     private long responsesAfterUseWriteRuns;
@@ -124,7 +129,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         if (state == GatewaySessionState.LOST || publisher == null && !isAdded()) {
             return 0;
         }
-        final int workCount = sendDelayedWrites() + connection.poll();
+        final int workCount = sendDelayedWrites() + connection.poll() + sendReads();
         if (state == GatewaySessionState.CONNECTING && connection.canSend()) {
             return workCount + sendHello();
         }
@@ -133,13 +138,18 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         } else if (state == GatewaySessionState.ACTIVE && isUseOffsetsDue) {
             return workCount + sendPreamble();
         } else if (state == GatewaySessionState.ACTIVE && appends.isIncomplete()) {
-            return workCount + (appends.resume() ? 1 : 0);
+            return workCount + (appends.resume() ? 1 : 0) + sendReads();
         } else if (state == GatewaySessionState.ACTIVE && !closes.isEmpty()) {
             flushCloses();
         } else if (state == GatewaySessionState.ACTIVE && realNs - sentNs > connection.keepAliveIntervalNs()) {
             return workCount + (onOffered(publisher.keepAlive(clientId)) ? 1 : 0);
         }
         return workCount;
+    }
+
+    /** Runs before the writers, which would otherwise take all the room on a slow link. */
+    private int sendReads() {
+        return reads == null ? 0 : reads.send();
     }
 
     private int sendDelayedWrites() {
@@ -292,6 +302,19 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return hasCapacity() && onOffered(publisher.pin(token));
     }
 
+    /** Starts a read that may overlap others. Unless the session is lost first, a poll passes on its response. */
+    public boolean tryStartRead(final String resource, final Consumer<GatewayReply> onReply) {
+        if (reads == null) {
+            reads = new ReadPipeline(name -> offerRead(name) ? readId : 0);
+        }
+        return reads.tryStart(resource, onReply);
+    }
+
+    /** {@return whether a read from {@link #tryStartRead} awaits its response} */
+    public boolean isReading() {
+        return reads != null && !reads.isEmpty();
+    }
+
     /** Sends a read, whose response appears in {@link #reply()}. */
     public boolean offerRead(final String resource) {
         return hasCapacity() && onReadOffered(publisher.read(correlationId + 1, resource));
@@ -405,6 +428,21 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             lose(reason);
         }
         return !isMember;
+    }
+
+    @Override
+    public long silentNs(final long waitedNs) {
+        return nowNs - progressNs(nowNs - waitedNs) - connection.linkDelayNs();
+    }
+
+    /** See {@link SessionChannel#progressNs}. */
+    long progressNs(final long sinceNs) {
+        return connection.progressNs(sinceNs);
+    }
+
+    /** Returns whether the gateway has asked for a login, and the first request after that has yet to end or be late. */
+    boolean isLoggingIn() {
+        return hasStartedLogin && !hasServed() && !isLost() && !isOverdue();
     }
 
     /** Returns whether nothing has arrived since a response became overdue. */
@@ -649,10 +687,15 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                 final int offset,
                 final int length) {
             onResponse();
-            if (id == readId) {
-                final byte[] payload = new byte[length];
-                buffer.getBytes(offset, payload);
-                reply = GatewayReply.found(record, recordOffset, payloadCrc, payload);
+            final byte[] payload = new byte[length];
+            buffer.getBytes(offset, payload);
+            onReadReply(id, GatewayReply.found(record, recordOffset, payloadCrc, payload));
+        }
+
+        private void onReadReply(final long id, final GatewayReply received) {
+            final boolean isDelivered = reads != null && reads.onReply(id, received);
+            if (!isDelivered && id == readId) {
+                reply = received;
             }
         }
 
@@ -680,14 +723,16 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             }
             if (state == GatewaySessionState.ACTIVE) {
                 onResponse();
-                if (id == readId) {
-                    reply = GatewayReply.refused(verdict);
-                } else if (id == 0 || id > readId || !WireTemplates.isRead(templateId)) {
+                if (id == readId || id != 0 && id < readId && WireTemplates.isRead(templateId)) {
+                    onReadReply(id, GatewayReply.refused(verdict));
+                } else {
                     lose("unexpected=RequestRefused templateId=" + templateId + " verdict=" + verdict);
                 }
             } else if (isMember && verdict == Verdict.RECOVERING) {
                 state = GatewaySessionState.NOT_LEADING;
+                hasStartedLogin = false;
             } else if (connection.logsIn(verdict)) {
+                hasStartedLogin = true;
                 state = GatewaySessionState.CONNECTING;
             } else {
                 refusal = verdict;

@@ -8,6 +8,7 @@ import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.leader.LeaderSearch;
 import io.fencegate.client.session.leader.MemberPort;
 import io.fencegate.core.grant.Verdict;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -111,7 +112,8 @@ public final class LeaderFinder implements AutoCloseable {
         }
         final long loadPauseNs = isUrgent ? (long) (link.loadDelayNs() * loadShare) : link.loadDelayNs();
         search.slowDown(
-                loadPauseNs + Math.min((nowNs - urgentSinceNs) / AGE_DIVISOR, AGE_PAUSE_MAX_NS), link.loadDelayNs());
+                loadPauseNs + Math.min((nowNs - urgentSinceNs) / AGE_DIVISOR, AGE_PAUSE_MAX_NS),
+                gateway.startDelayNs());
         search.work(nowNs, current, isUrgent);
         link.plan().onPending();
         if (link.isConnected()) {
@@ -128,6 +130,10 @@ public final class LeaderFinder implements AutoCloseable {
     public boolean reachesLeader() {
         final GatewaySession session = leader == LeaderSearch.NONE ? null : sessions[leader];
         return session != null && !session.isConnecting() && !session.isNotLeading();
+    }
+
+    boolean isLoggingIn() {
+        return Arrays.stream(sessions).anyMatch(session -> session != null && session.isLoggingIn());
     }
 
     /** Returns whether a search is in progress. */

@@ -113,6 +113,16 @@ final class RelayedGateway implements SessionChannel, RequestStream {
     }
 
     @Override
+    public long progressNs(final long sinceNs) {
+        return sinceNs + Math.max(0, stream.receivedNs() - sinceNs);
+    }
+
+    @Override
+    public long linkDelayNs() {
+        return link.linkDelayNs();
+    }
+
+    @Override
     public boolean logsIn(final Verdict refusal) {
         return login.start(refusal);
     }

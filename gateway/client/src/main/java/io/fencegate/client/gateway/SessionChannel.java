@@ -62,6 +62,16 @@ public interface SessionChannel extends AutoCloseable {
         return TimeUnit.SECONDS.toNanos(1);
     }
 
+    /** Returns when a proxy last passed on a response or took a part of the requests, but no time before {@code sinceNs}. */
+    default long progressNs(final long sinceNs) {
+        return sinceNs;
+    }
+
+    /** Returns how long the network to a proxy may delay a response. */
+    default long linkDelayNs() {
+        return 0;
+    }
+
     /** Starts a login if the refusal of the first request calls for one, and returns whether it did. */
     boolean logsIn(Verdict refusal);
 

@@ -43,6 +43,10 @@ final class Heartbeats {
         isWaiting = value;
     }
 
+    boolean areProbesSupported() {
+        return areProbesSupported;
+    }
+
     void limitLoadDelay(final long maxNs) {
         delayMaxNs = maxNs;
     }

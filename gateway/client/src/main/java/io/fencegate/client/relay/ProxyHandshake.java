@@ -23,10 +23,15 @@ final class ProxyHandshake implements AutoCloseable {
     private static final int LINE_LENGTH_MAX = 8 * 1024;
     private static final int QUOTED_LENGTH_MAX = 300;
 
+    /** A reply's timeout starts again for this many of its parts, such as those of the TLS handshake. */
+    private static final int PARTS_MAX = 4;
+
     private final Selector selector = Selector.open();
     private final ProxySocket socket;
     private final long connectTimeoutNs;
     private final long timeoutNs;
+    private final Runnable onProgress;
+    private long roundTripNs = Long.MAX_VALUE;
     private boolean hasReply;
 
     /**
@@ -35,8 +40,9 @@ final class ProxyHandshake implements AutoCloseable {
      * @param memberCounts the number of gateway members of each partition
      * @param instanceId distinguishes it from other proxies at the same address
      * @param isReady false if it is stopping, or does not reach its servers
+     * @param roundTripNs the time of its fastest reply
      */
-    record Greeting(List<Integer> memberCounts, String instanceId, boolean isReady) {}
+    record Greeting(List<Integer> memberCounts, String instanceId, boolean isReady, long roundTripNs) {}
 
     /** A reply with which the proxy refuses the client. */
     static final class RefusedException extends IOException {
@@ -52,7 +58,10 @@ final class ProxyHandshake implements AutoCloseable {
     }
 
     /** {@code timeoutNs} applies to each reply. A login gets twice as long, because the proxy asks the servers. */
-    ProxyHandshake(final ProxySocket socket, final long connectTimeoutNs, final long timeoutNs) throws IOException {
+    ProxyHandshake(
+            final ProxySocket socket, final long connectTimeoutNs, final long timeoutNs, final Runnable onProgress)
+            throws IOException {
+        this.onProgress = onProgress;
         this.connectTimeoutNs = connectTimeoutNs;
         this.socket = socket;
         this.timeoutNs = timeoutNs;
@@ -66,6 +75,8 @@ final class ProxyHandshake implements AutoCloseable {
         while (!socket.channel.finishConnect()) {
             await(SelectionKey.OP_CONNECT, deadlineNs);
         }
+
+        onProgress.run();
 
         // The secret is sent only to a server that speaks the protocol.
         final String pong = call(timeoutNs, ascii("PING"));
@@ -84,7 +95,8 @@ final class ProxyHandshake implements AutoCloseable {
         if (words.length < 2) {
             throw new FramingException("the proxy has not identified itself");
         }
-        return new Greeting(memberCounts(words[0]), words[1], !List.of(words).contains(RelayProtocol.UNREADY));
+        return new Greeting(
+                memberCounts(words[0]), words[1], !List.of(words).contains(RelayProtocol.UNREADY), roundTripNs);
     }
 
     /** Returns whether the server has replied to anything, so that both sides agree on the use of TLS. */
@@ -126,17 +138,23 @@ final class ProxyHandshake implements AutoCloseable {
         socket.output.room(request.size()).put(request.toByteArray());
         socket.output.onAdded(request.size());
 
+        final long sentNs = System.nanoTime();
         boolean isFlushed = socket.flush();
+        int parts = 0;
         // Only the waits for the proxy count, not the time for which this JVM loads classes or waits for a core.
         long deadlineNs = System.nanoTime() + limitNs;
         for (String line = takeLine(); ; line = takeLine()) {
             if (line != null) {
                 hasReply = true;
+                roundTripNs = Math.min(roundTripNs, System.nanoTime() - sentNs);
                 return line;
             }
             await(SelectionKey.OP_READ | (isFlushed ? 0 : SelectionKey.OP_WRITE), deadlineNs);
             final long readyNs = System.nanoTime();
-            socket.receive();
+            if (socket.receive() && parts++ < PARTS_MAX) {
+                deadlineNs = readyNs + limitNs;
+                onProgress.run();
+            }
             isFlushed = socket.flush();
             deadlineNs += System.nanoTime() - readyNs;
         }

@@ -26,6 +26,9 @@ import org.agrona.CloseHelper;
 /**
  * Tries each proxy once, until one relays. It runs on another thread, because name lookups and TLS handshakes are
  * slow. The client's thread reads the results once {@link #isDone()}.
+ *
+ * <p>A client's first search passes over proxies that are not ready, and falls back on the first of them. Later searches
+ * do not: no proxy is ready during an election, and all clients of a dead host would try them all.
  */
 final class ProxySearch {
     private static final SearchThreads THREADS =
@@ -50,12 +53,16 @@ final class ProxySearch {
     private boolean mayPass;
     private boolean areAllDifferent = true;
     private boolean isCancelled;
+    private boolean isSatisfied;
+    private int foundIndex;
+    private volatile boolean hasUntried;
+    private volatile long progressNs = System.nanoTime();
 
     /**
      * Prepares the search.
      *
      * @param first the index of the proxy to try first
-     * @param expected the member counts that a proxy must have, or null for any
+     * @param expected the member counts that a proxy must have, or null in a client's first search
      * @param sleeper is woken at the end; may be null
      */
     ProxySearch(
@@ -85,6 +92,15 @@ final class ProxySearch {
         return done.getCount() == 0;
     }
 
+    /** Returns for how long the last address has been silent, or 0 while others are left to try. */
+    long silentNs(final long nowNs) {
+        return hasUntried ? 0 : nowNs - progressNs;
+    }
+
+    private void onProgress() {
+        progressNs = System.nanoTime();
+    }
+
     /** Waits for the end, the time limit or an interrupt. */
     void await(final long limitNs) {
         try {
@@ -100,7 +116,7 @@ final class ProxySearch {
     }
 
     int index() {
-        return index;
+        return foundIndex;
     }
 
     ProxyHandshake.Greeting greeting() {
@@ -157,34 +173,39 @@ final class ProxySearch {
         tls = addresses.hasTls() ? TlsContexts.of(addresses) : null;
         secret = login.secrets().next();
         final int count = addresses.proxies().size();
-        for (int tried = 0; tried < count && !task.isCancelled() && !tryProxy(); tried++) {
+        for (int tried = 0; tried < count && !task.isCancelled() && !tryProxy(tried == count - 1); tried++) {
             index = (index + 1) % count;
         }
     }
 
-    private boolean tryProxy() {
+    private boolean tryProxy(final boolean isLast) {
+        onProgress();
+        hasUntried = !isLast;
         final InetSocketAddress proxy = addresses.proxies().get(index);
         try {
             final List<InetAddress> hosts =
                     new ArrayList<>(Arrays.asList(InetAddress.getAllByName(proxy.getHostString())));
             // Spreads clients over the addresses of one name, and keeps a silent one from always being first.
             Collections.shuffle(hosts);
-            return hosts.stream().anyMatch(host -> !task.isCancelled() && tryHost(proxy, host));
+            for (int i = 0; i < hosts.size() && !isSatisfied && !task.isCancelled(); i++) {
+                onProgress();
+                hasUntried = !isLast || i < hosts.size() - 1;
+                tryHost(proxy, hosts.get(i));
+            }
         } catch (final UnknownHostException unknown) {
             onProblem("the host name does not resolve", true);
-            return false;
         }
+        return isSatisfied;
     }
 
-    private boolean tryHost(final InetSocketAddress proxy, final InetAddress host) {
+    private void tryHost(final InetSocketAddress proxy, final InetAddress host) {
         SocketChannel channel = null;
         ProxyHandshake handshake = null;
         try {
             channel = SocketChannel.open();
             final ProxySocket opened = tls == null ? new ProxySocket(channel) : new TlsSocket(channel, tls, proxy);
-            handshake = new ProxyHandshake(opened, timeoutNs, timeoutNs + 2 * loadDelayNs);
-            return tryKeep(
-                    opened, handshake.run(new InetSocketAddress(host, proxy.getPort()), login.principal(), secret));
+            handshake = new ProxyHandshake(opened, timeoutNs, timeoutNs + 2 * loadDelayNs, this::onProgress);
+            onGreeting(opened, handshake.run(new InetSocketAddress(host, proxy.getPort()), login.principal(), secret));
         } catch (final ProxyHandshake.RefusedException refused) {
             refusal = refused.refusal == null ? refusal : refused.refusal;
             onProblem(refused.getMessage(), false);
@@ -193,21 +214,26 @@ final class ProxySearch {
         } catch (final IOException failed) {
             final boolean isMute = handshake != null && channel.isConnected() && !handshake.hasReply();
             onProblem(failed.getMessage() + (isMute ? schemeHint() : ""), true);
+        } catch (final RuntimeException failed) {
+            onProblem(failed.toString(), false);
         } finally {
-            CloseHelper.quietCloseAll(handshake, socket == null ? channel : null);
+            CloseHelper.quietCloseAll(handshake, socket != null && socket.channel == channel ? null : channel);
         }
-        return false;
     }
 
-    private synchronized boolean tryKeep(final ProxySocket opened, final ProxyHandshake.Greeting found) {
+    private synchronized void onGreeting(final ProxySocket opened, final ProxyHandshake.Greeting found) {
         if (expected != null && !expected.equals(found.memberCounts())) {
             problems.add(addresses.name(index) + ": its partitions have " + found.memberCounts() + " members, not "
                     + expected);
         } else if (!isCancelled) {
-            socket = opened;
-            greeting = found;
+            isSatisfied = found.isReady() || expected != null;
+            if (socket == null || isSatisfied && !found.instanceId().equals(greeting.instanceId())) {
+                CloseHelper.quietClose(socket);
+                socket = opened;
+                greeting = found;
+                foundIndex = index;
+            }
         }
-        return socket != null;
     }
 
     private String describe(final SSLException failed) {

@@ -22,6 +22,7 @@ final class RelayConnection {
     private final Int2ObjectHashMap<RelayStream> streams = new Int2ObjectHashMap<>();
     private final ProxySocket socket;
     private final Heartbeats heartbeats;
+    private final LinkDelay delay;
     private long burstSentNs = System.nanoTime() - BURST_INTERVAL_NS;
     private boolean isBatching;
     private boolean isSocketFull;
@@ -42,9 +43,11 @@ final class RelayConnection {
     /** Null if the client is polled without sleeping on the socket. */
     final SocketWait sleeper;
 
-    RelayConnection(final ProxySocket socket, final Heartbeats heartbeats, final SocketWait sleeper) {
+    RelayConnection(
+            final ProxySocket socket, final Heartbeats heartbeats, final LinkDelay delay, final SocketWait sleeper) {
         this.socket = socket;
         this.heartbeats = heartbeats;
+        this.delay = delay;
         this.sleeper = sleeper;
         heartbeats.onConnected();
     }
@@ -57,13 +60,9 @@ final class RelayConnection {
         try {
             timeNewRequest(nowNs);
             // The socket is read first, so that a pause of this process is not taken for the proxy's silence.
-            if (socket.receive()) {
-                heartbeats.onReceived();
-            }
-            final int count = dispatch();
-            if (!heartbeats.check(nowNs, socket.output)) {
-                throw new SocketTimeoutException("the proxy was silent, and did not reply to a heartbeat");
-            }
+            receive(nowNs);
+            final int count = dispatch(nowNs);
+            probe(nowNs);
             if (isDelayed) {
                 flushBurst(nowNs);
             } else {
@@ -77,18 +76,38 @@ final class RelayConnection {
         }
     }
 
-    private int dispatch() throws FramingException {
+    private void receive(final long nowNs) throws IOException {
+        final int lengthBefore = socket.input.length();
+        if (socket.receive()) {
+            heartbeats.onReceived();
+            delay.onReceived(socket.input.length() - lengthBefore, nowNs);
+        }
+    }
+
+    private void probe(final long nowNs) throws SocketTimeoutException {
+        final boolean isProbeDue = heartbeats.quietNs(nowNs) <= 0;
+        if (!heartbeats.check(nowNs, socket.output)) {
+            throw new SocketTimeoutException("the proxy was silent, and did not reply to a heartbeat");
+        }
+        if (heartbeats.areProbesSupported() && delay.takeEcho(nowNs, isProbeDue)) {
+            socket.output.add(RelayProtocol.ECHO, 0, 0);
+        }
+    }
+
+    private int dispatch(final long nowNs) throws FramingException {
         int count = 0;
         for (final FrameQueue input = socket.input; input.hasFrame(); input.remove()) {
             final RelayStream stream = streams.get(input.streamId());
             // A heartbeat has no stream, and other frames may have crossed the client's close.
             if (stream != null) {
-                stream.onFrame(input);
+                stream.onFrame(input, nowNs);
                 count++;
             } else if (input.type() == RelayProtocol.HEARTBEAT && input.bodyLength() > 0) {
                 heartbeats.onLoadDelay(input.bodyInt(0));
             } else if (input.type() == RelayProtocol.MOVE) {
                 isAskedToMove = true;
+            } else if (input.type() == RelayProtocol.ECHO) {
+                delay.onEcho(nowNs);
             }
         }
         events += count;
@@ -96,7 +115,8 @@ final class RelayConnection {
     }
 
     /** The next poll takes the time, which saves each write a reading of the clock. */
-    void onRequest() {
+    void onRequest(final int length) {
+        delay.onSent(length);
         hasNewRequest = true;
         events++;
     }
@@ -129,7 +149,7 @@ final class RelayConnection {
         socket.output.buffer().putInt(body, kind.ordinal(), LITTLE_ENDIAN);
         socket.output.buffer().putInt(body + Integer.BYTES, partition, LITTLE_ENDIAN);
         socket.output.buffer().putInt(body + 2 * Integer.BYTES, member, LITTLE_ENDIAN);
-        onRequest();
+        onRequest(RelayProtocol.OPEN_LENGTH);
         flush();
         return stream;
     }

@@ -38,15 +38,20 @@ public final class RelayLink implements AutoCloseable {
     /** Longer than an election, or than a busy proxy takes to connect. It doubles with each move that does not help. */
     private static final long OUTAGE_FIRST_NS = TimeUnit.SECONDS.toNanos(5);
 
+    private static final long OUTAGE_SHORTEST_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long OUTAGE_LONGEST_NS = TimeUnit.SECONDS.toNanos(40);
 
     /** So many searches take a few seconds, in which a load balancer would have chosen a proxy that fits. */
     private static final int MISMATCHES_MIN = 8;
 
+    /** A load balancer that leads back to a stopping proxy so often has no other, and the stop should not be delayed. */
+    static final int MOVE_ATTEMPTS_MAX = 5;
+
     private static final long OUTAGE_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Backoff backoff = new Backoff(RETRY_FIRST_NS, RETRY_LONGEST_NS, RelayLink::randomUpTo);
     private final Heartbeats heartbeats = new Heartbeats();
+    private final LinkDelay delay = new LinkDelay();
     private final SleepPlan plan = new SleepPlan();
     private final SocketWait sleeper;
     private final ProxyAddresses addresses;
@@ -59,6 +64,7 @@ public final class RelayLink implements AutoCloseable {
     private ProxySearch search;
     private ProxySearch failedSearch;
     private int failedSearches;
+    private int moveAttempts;
     private IOException problem;
     private ProxyHandshake.Greeting greeting;
 
@@ -69,6 +75,7 @@ public final class RelayLink implements AutoCloseable {
     private volatile int mismatches;
 
     private long stepTimeoutNs = STEP_TIMEOUT_FIRST_NS;
+    private long outageFirstNs = OUTAGE_FIRST_NS;
     private long outageMaxNs = OUTAGE_FIRST_NS;
     private long idleNs = System.nanoTime() - REPEAT_NS;
     private long reconnectNs = idleNs;
@@ -102,24 +109,33 @@ public final class RelayLink implements AutoCloseable {
         this.choice = choice;
     }
 
+    /** Shortens the waits for an unusable proxy, so that a call with this timeout has time left for the next. */
+    public RelayLink fitTo(final long timeoutNs) {
+        final int count = addresses.proxies().size();
+        // A login takes two steps.
+        stepTimeoutNs = Math.min(stepTimeoutNs, count == 1 ? timeoutNs : timeoutNs / Math.max(count, 3));
+        outageFirstNs = Math.max(OUTAGE_SHORTEST_NS, Math.min(timeoutNs / 2, OUTAGE_FIRST_NS));
+        return this;
+    }
+
     /**
-     * Waits for the first connection, and closes the link if there is none.
+     * Waits for the first connection, and closes the link if there is none. It tries every proxy at least once.
      *
      * @throws FencegateException after the timeout, or once every proxy has refused the client
      */
     public RelayLink await(final long timeoutNs) {
         final long startNs = System.nanoTime();
-        // A silent proxy must leave time for the next.
-        stepTimeoutNs = Math.min(stepTimeoutNs, timeoutNs / addresses.proxies().size());
+        fitTo(timeoutNs);
         for (poll(); !isConnected(); poll()) {
+            final long nowNs = System.nanoTime();
+            final boolean isFirstSearch = search != null && failedSearches == 0;
+            final long leftNs = timeoutNs - (isFirstSearch ? search.silentNs(nowNs) : nowNs - startNs);
             if (failedSearch != null && !failedSearch.mayPass()
-                    || System.nanoTime() - startNs >= timeoutNs
+                    || leftNs <= 0
                     || Thread.currentThread().isInterrupted()) {
                 close();
                 throw failure();
             }
-            final long nowNs = System.nanoTime();
-            final long leftNs = timeoutNs - (nowNs - startNs);
             if (search == null) {
                 LockSupport.parkNanos(Math.min(leftNs, backoff.leftNs(nowNs)));
             } else {
@@ -144,6 +160,7 @@ public final class RelayLink implements AutoCloseable {
             return 0;
         }
         final int workCount = connection == null ? 0 : connection.poll(nowNs);
+        delay.decay(nowNs);
         supervise(nowNs);
         if (workCount == 0) {
             idleNs = System.nanoTime();
@@ -209,6 +226,16 @@ public final class RelayLink implements AutoCloseable {
     /** Returns how much longer responses may take because of the proxy's load. It is 0 with few clients. */
     public long loadDelayNs() {
         return heartbeats.loadDelayNs();
+    }
+
+    /** Returns how long the network may delay one response. Thread-safe. */
+    public long linkDelayNs() {
+        return delay.delayNs();
+    }
+
+    /** Returns how long the network may delay a call that first has to start its sessions. Thread-safe. */
+    public long exchangeDelayNs() {
+        return LinkDelay.EXCHANGE_ROUND_TRIPS * delay.delayNs();
     }
 
     /** Returns whether the client has just moved to its preferred proxy, which clients do one by one. */
@@ -288,10 +315,10 @@ public final class RelayLink implements AutoCloseable {
         if (!isMissed || !wasServerMissed) {
             // In a long election all clients miss the server, and must not all connect to another proxy at once.
             servedNs = nowNs + loadDelayNs() + randomUpTo(loadDelayNs());
-            outageMaxNs = OUTAGE_FIRST_NS;
+            outageMaxNs = outageFirstNs;
         }
         wasServerMissed = isMissed;
-        return nowNs - servedNs > outageMaxNs;
+        return nowNs - servedNs > Math.max(outageMaxNs, outageMaxNs / 2 + exchangeDelayNs());
     }
 
     private void onSearchEnded(final ProxySearch ended, final long nowNs) {
@@ -313,17 +340,26 @@ public final class RelayLink implements AutoCloseable {
                 failedSearches++;
                 problem = new IOException(ended.problems());
             }
-        } else if (!needsProxy()
-                && (ended.greeting().instanceId().equals(greeting.instanceId()) || !isServerMissed.getAsBoolean())) {
+        } else if (!needsProxy() && (isCurrent(ended) || !isServerMissed.getAsBoolean())) {
             ended.cancel();
+        } else if (hasConnection && isCurrent(ended) && ++moveAttempts < MOVE_ATTEMPTS_MAX) {
+            // The stopping proxy would not ask a new connection to move.
+            ended.cancel();
+            startSearch(searchOrder, (ended.index() + 1) % searchOrder.proxies().size());
         } else {
             moveTo(ended, nowNs);
         }
     }
 
+    private boolean isCurrent(final ProxySearch found) {
+        return found.greeting().instanceId().equals(greeting.instanceId());
+    }
+
     private void moveTo(final ProxySearch found, final long nowNs) {
         disconnect("the client has moved to another proxy");
-        replaceConnection(new RelayConnection(found.socket(), heartbeats, sleeper));
+        replaceConnection(new RelayConnection(found.socket(), heartbeats, delay, sleeper));
+        delay.onConnected(found.greeting().roundTripNs(), nowNs);
+        moveAttempts = 0;
         connectedNs = nowNs;
         greeting = found.greeting();
         secret = found.secret();

@@ -51,12 +51,15 @@ public final class RelayProtocol {
     /** From a stopping proxy, to a client that sends probes: connect to another proxy, and then close this connection. */
     public static final byte MOVE = 7;
 
+    /** From a client that measures its link, to a proxy that replies to probes. The proxy sends it back. It has no body. */
+    public static final byte ECHO = 8;
+
     public static final int OPEN_LENGTH = 3 * Integer.BYTES;
 
     /** The most streams that a client may have open. */
     public static final int STREAMS_MAX = 256;
 
-    /** The proxy sends at least this often, until the first probe. */
+    /** The proxy sends at least this often until the first probe, and later while the parts of a frame arrive. */
     public static final long HEARTBEAT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** The shortest silence that a probe may ask for, and the limit before the first probe. */

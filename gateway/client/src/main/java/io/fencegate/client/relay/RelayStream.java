@@ -24,6 +24,7 @@ public final class RelayStream implements AutoCloseable {
     private final FrameQueue output;
     private final FlowControl flow;
 
+    private long receivedNs = System.nanoTime();
     private int connects;
     private int messageLengthMax;
     private String endReason;
@@ -39,7 +40,8 @@ public final class RelayStream implements AutoCloseable {
     }
 
     /** Takes the first frame of the connection's input. */
-    void onFrame(final FrameQueue input) throws FramingException {
+    void onFrame(final FrameQueue input, final long nowNs) throws FramingException {
+        receivedNs = nowNs;
         switch (input.type()) {
             case RelayProtocol.CREDIT -> flow.onCredit(input.bodyInt(0));
             case RelayProtocol.MESSAGE -> keep(input);
@@ -109,6 +111,11 @@ public final class RelayStream implements AutoCloseable {
         return count;
     }
 
+    /** Returns when the last message or credit arrived. */
+    public long receivedNs() {
+        return receivedNs;
+    }
+
     /** Returns how often the stream has connected: once, and again for each new leader of the sequencer. */
     public int connects() {
         return connects;
@@ -137,7 +144,7 @@ public final class RelayStream implements AutoCloseable {
         final int start = flow.addMessage(headLength + length);
         output.buffer().putBytes(start, head, 0, headLength);
         output.buffer().putBytes(start + headLength, body, offset, length);
-        connection.onRequest();
+        connection.onRequest(headLength + length);
         return true;
     }
 

@@ -228,7 +228,9 @@ public final class RecordReplay implements AutoCloseable {
             deliver(handler);
             workCount++;
         }
-        if (isActive() && !isBegun && startRetry.isLate(nowNs)) {
+        if (isActive()
+                && !isBegun
+                && startRetry.isLate(nowNs - context.gateway().startDelayNs())) {
             session.markLost("timedOut=replay");
         }
         if (!isActive()) {

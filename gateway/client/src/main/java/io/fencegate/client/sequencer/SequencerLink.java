@@ -210,6 +210,11 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
         connection.drop(realNs);
     }
 
+    @Override
+    public long linkDelayNs() {
+        return relay == null ? 0 : relay.linkDelayNs();
+    }
+
     /** Returns why a machine's last operation failed, or null if it did not. */
     public FencegateException failureOf(final LeaseMachine machine) {
         return switch (machine.state()) {

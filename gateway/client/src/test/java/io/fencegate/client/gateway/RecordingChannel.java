@@ -21,6 +21,8 @@ final class RecordingChannel implements SessionChannel, RequestStream {
     private static final int START = DataHeaderFlyweight.HEADER_LENGTH;
 
     boolean isBackPressured;
+    long receivedNs;
+    long linkDelayNs;
     private final List<String> requests = new ArrayList<>();
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[START + FRAME_LENGTH]);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -118,8 +120,18 @@ final class RecordingChannel implements SessionChannel, RequestStream {
     }
 
     @Override
+    public long progressNs(final long sinceNs) {
+        return Math.max(sinceNs, receivedNs);
+    }
+
+    @Override
+    public long linkDelayNs() {
+        return linkDelayNs;
+    }
+
+    @Override
     public boolean logsIn(final Verdict refusal) {
-        return false;
+        return refusal == Verdict.LOGIN_REQUIRED;
     }
 
     @Override

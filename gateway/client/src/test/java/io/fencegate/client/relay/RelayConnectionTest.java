@@ -17,11 +17,14 @@ import org.junit.jupiter.api.Test;
 /** What a client does with a proxy's frames, valid or not. */
 class RelayConnectionTest {
     private final ScriptedSocket socket = new ScriptedSocket();
-    private final RelayConnection connection = new RelayConnection(socket, new Heartbeats(), null);
+    private final LinkDelay delay = new LinkDelay();
+    private final RelayConnection connection = new RelayConnection(socket, new Heartbeats(), delay, null);
     private final RelayStream stream = connection.open(StreamKind.WRITES, 0, 0);
 
     /** The test adds to its input directly. */
     private static final class ScriptedSocket extends ProxySocket {
+        private final List<Byte> sentTypes = new ArrayList<>();
+
         ScriptedSocket() {
             super(null);
         }
@@ -33,7 +36,9 @@ class RelayConnectionTest {
 
         @Override
         boolean flush() {
-            output.skip(output.length());
+            for (; !output.isEmpty(); output.remove()) {
+                sentTypes.add(output.type());
+            }
             return true;
         }
     }
@@ -97,6 +102,19 @@ class RelayConnectionTest {
     }
 
     @Test
+    void aReleasedProxyGetsNoEcho() {
+        final long nowNs = System.nanoTime();
+        delay.onConnected(0, nowNs);
+        assertTrue(trySend(LinkDelay.TRANSFER_LENGTH_MIN));
+        connection.poll(nowNs);
+        assertFalse(socket.sentTypes.contains(RelayProtocol.ECHO));
+
+        socket.input.addInt(RelayProtocol.HEARTBEAT, 0, 0);
+        connection.poll(nowNs);
+        assertTrue(socket.sentTypes.contains(RelayProtocol.ECHO));
+    }
+
+    @Test
     void aProxyThatIgnoresTheWindowFillsNoMemory() {
         for (int i = 0; i < 20; i++) {
             socket.input.add(RelayProtocol.MESSAGE, 1, RelayProtocol.BODY_LENGTH_MAX);
@@ -112,7 +130,7 @@ class RelayConnectionTest {
         for (int seed = 0; seed < 5_000; seed++) {
             final Random random = new Random(seed);
             final ScriptedSocket fuzzed = new ScriptedSocket();
-            final RelayConnection own = new RelayConnection(fuzzed, new Heartbeats(), null);
+            final RelayConnection own = new RelayConnection(fuzzed, new Heartbeats(), new LinkDelay(), null);
             final RelayStream target = own.open(StreamKind.READS, 0, 0);
             for (int step = 0; step < 20 && own.loss() == null; step++) {
                 final byte[] body = new byte[random.nextInt(24)];

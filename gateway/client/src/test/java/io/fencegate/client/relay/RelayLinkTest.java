@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -104,10 +105,7 @@ class RelayLinkTest {
 
     @Test
     void aClientThatIsAskedToMoveKeepsItsStreamsUntilItHasAnotherProxy() throws Exception {
-        final FrameQueue frames = new FrameQueue();
-        frames.add(RelayProtocol.MOVE, 0, 0);
-        hasCaller = true;
-        current.write(frames.first(frames.length()));
+        askToMove();
         final SocketChannel next = accept(0);
         assertNull(stream.endReason());
 
@@ -127,6 +125,73 @@ class RelayLinkTest {
 
         link.plan().onCallerWaiting();
         assertTrue(link.prepareSleep(System.nanoTime(), 0) < link.loadDelayNs() / 8);
+    }
+
+    @Test
+    void aMoveThatLeadsBackToTheStoppingProxyIsRepeatedAFewTimes() throws Exception {
+        askToMove();
+        for (int attempt = 0; attempt < RelayLink.MOVE_ATTEMPTS_MAX; attempt++) {
+            final SocketChannel same = accept(attempt % proxies.size());
+            assertNull(stream.endReason());
+            greet(same, "second " + RelayProtocol.UNREADY);
+        }
+        awaitClose(current);
+        assertTrue(link.isConnected());
+    }
+
+    @Test
+    void aReconnectTakesAProxyThatIsNotReady() throws Exception {
+        hasCaller = true;
+        current.close();
+        greet(accept(0), "first " + RelayProtocol.UNREADY);
+        runUntil(link::isConnected);
+        assertNull(proxies.get(1).accept());
+    }
+
+    @Test
+    void aNewClientPassesOverAProxyThatIsNotReady() throws Exception {
+        link = replaceLink();
+        final SocketChannel unready = accept(0);
+        greet(unready, "first " + RelayProtocol.UNREADY);
+        greet(accept(1), "second");
+        awaitClose(unready);
+        runUntil(link::isConnected);
+    }
+
+    @Test
+    void aNewClientFallsBackOnTheFirstProxyThatIsNotReady() throws Exception {
+        link = replaceLink();
+        greet(accept(0), "first " + RelayProtocol.UNREADY);
+        final SocketChannel second = accept(1);
+        greet(second, "second " + RelayProtocol.UNREADY);
+        accept(2).close();
+        awaitClose(second);
+        runUntil(link::isConnected);
+    }
+
+    @Test
+    void aNewClientTriesTheLastProxyEvenIfTheOthersHaveUsedItsTimeout() throws Exception {
+        link.close();
+        final Login login = Login.of("alice", "correct-horse-battery");
+        final RelayLink next = new RelayLink(link.addresses(), login);
+        final CompletableFuture<Void> ended =
+                CompletableFuture.runAsync(() -> next.await(LIMIT_NS / 10).close());
+        accept(0).write(StandardCharsets.US_ASCII.encode("+PONG\r\n"));
+        accept(1).write(StandardCharsets.US_ASCII.encode("+PONG\r\n"));
+        accept(2).close();
+        runUntil(ended::isCompletedExceptionally);
+    }
+
+    private RelayLink replaceLink() {
+        link.close();
+        return new RelayLink(link.addresses(), Login.NONE, sleeper);
+    }
+
+    private void askToMove() throws IOException {
+        final FrameQueue frames = new FrameQueue();
+        frames.add(RelayProtocol.MOVE, 0, 0);
+        hasCaller = true;
+        current.write(frames.first(frames.length()));
     }
 
     private SocketChannel startReturn() throws Exception {

@@ -100,6 +100,10 @@ final class Relay {
                 }
                 return false;
             }
+            case RelayProtocol.ECHO -> {
+                output.add(RelayProtocol.ECHO, 0, 0);
+                return false;
+            }
             default -> throw new FramingException("type=" + input.type());
         }
         return true;

@@ -92,6 +92,7 @@ final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelF
             if (requests > 0) {
                 onRequests(requests);
             }
+            acknowledgePartialFrame();
         } catch (final FramingException invalid) {
             owner.report(ProxyCounter.PROTOCOL_ERRORS, this, invalid.getMessage());
             close();
@@ -99,6 +100,15 @@ final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelF
         owner.schedule(this);
         account(receivedNs);
         owner.enforceMemoryLimit();
+    }
+
+    /** On a slow link, the client's probe waits behind the rest of a long message. */
+    private void acknowledgePartialFrame() {
+        if (!relay.input.isEmpty()
+                && relay.output.isEmpty()
+                && receivedNs - sentNs >= RelayProtocol.HEARTBEAT_INTERVAL_NS) {
+            relay.output.add(RelayProtocol.HEARTBEAT, 0, 0);
+        }
     }
 
     private void onRequests(final int count) {

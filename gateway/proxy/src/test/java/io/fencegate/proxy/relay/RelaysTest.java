@@ -74,6 +74,28 @@ class RelaysTest {
     }
 
     @Test
+    void anEchoIsReturned() {
+        final Client client = new Client();
+        client.unsent.add(RelayProtocol.ECHO, 0, 0);
+        client.send();
+        assertEquals(RelayProtocol.ECHO, client.receive().type());
+    }
+
+    @Test
+    void onlyAMessageThatArrivesInPartsGetsHeartbeats() {
+        final Client client = new Client();
+        client.probe(RelayProtocol.SILENCE_MAX_MS);
+        pass(1);
+        client.request(100);
+        assertTrue(client.receive().isEmpty());
+
+        client.unsent.add(MESSAGE, 1, LONG_LENGTH);
+        client.channel.writeInbound(Unpooled.copiedBuffer(client.unsent.first(100)));
+        settle();
+        assertEquals(HEARTBEAT, client.receive().type());
+    }
+
+    @Test
     void onlyAClientThatProbesIsAskedToMove() {
         final Client released = new Client();
         final Client current = new Client();

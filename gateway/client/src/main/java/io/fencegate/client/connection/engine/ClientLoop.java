@@ -2,6 +2,7 @@ package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.link.Libraries;
 import io.fencegate.client.sequencer.SequencerLink;
@@ -34,6 +35,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class ClientLoop {
     public static final String CLOSED = "the connection was closed";
     static final String DAMAGED = "the JVM ran out of memory";
+
+    /** How often a call that waits for a client checks whether the login was refused. */
+    static final long LOGIN_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** Half of the 256 responses that the sequencer keeps for a client, so that it still recognizes a repeat. */
     private static final int COMMAND_WINDOW = 128;
@@ -112,8 +116,26 @@ public final class ClientLoop {
 
     /** Waits for the first client, or throws as if {@code server} had not responded. */
     void awaitClient(final String server, final String resource) {
-        if (!Futures.await(started, timeoutNs)) {
-            throw timedOut(server, resource);
+        final long startNs = System.nanoTime();
+        while (!Futures.await(started, LOGIN_CHECK_NS)) {
+            checkFirstLogin();
+            if (System.nanoTime() - startNs >= timeoutNs) {
+                throw timedOut(server, resource);
+            }
+        }
+    }
+
+    /** Returns the refusal that keeps a background connection from its first client, or null. Calls fail with it. */
+    LoginRefusedException firstLoginRefusal() {
+        return !started.isDone() && source.connectFailure() instanceof LoginRefusedException refused ? refused : null;
+    }
+
+    /** Throws the {@link #firstLoginRefusal()}, if there is one. */
+    void checkFirstLogin() {
+        final LoginRefusedException refused = firstLoginRefusal();
+        if (refused != null) {
+            refused.fillInStackTrace();
+            throw refused;
         }
     }
 
@@ -254,8 +276,18 @@ public final class ClientLoop {
         return isDamaged || "sequencer".equals(unreachableServer());
     }
 
+    /** Returns how long a call waits without progress. */
     long timeoutNs() {
+        return timeoutNs + exchangeDelayNs();
+    }
+
+    long configuredTimeoutNs() {
         return timeoutNs;
+    }
+
+    /** Returns how long the network to a proxy may delay a call. */
+    long exchangeDelayNs() {
+        return relay == null ? 0 : relay.exchangeDelayNs();
     }
 
     String noLeaderReport() {
@@ -569,12 +601,18 @@ public final class ClientLoop {
     private void runWhileFinishing(final ToIntFunction<Task> remaining) {
         long progressNs = System.nanoTime();
         int left = sum(remaining);
-        while (left > 0 && System.nanoTime() - progressNs < CLOSE_TIMEOUT_NS) {
+        while (left > 0 && !isCloseOverdue(progressNs)) {
             idle.idle(locked(cycle));
             final int before = left;
             left = sum(remaining);
             progressNs = left < before ? System.nanoTime() : progressNs;
         }
+    }
+
+    private boolean isCloseOverdue(final long finishedNs) {
+        final long limitNs = CLOSE_TIMEOUT_NS + exchangeDelayNs();
+        return System.nanoTime() - finishedNs >= limitNs
+                && !locked(() -> locks.hasWrittenSince(System.nanoTime() - limitNs));
     }
 
     private int sum(final ToIntFunction<Task> count) {

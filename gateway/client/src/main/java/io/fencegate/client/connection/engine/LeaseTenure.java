@@ -120,6 +120,7 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     /** Also runs for a waiter that has left, to find and release a grant whose response was lost. */
     private Step startAcquire(final long nowNs) {
         if (loop.isReconnecting()) {
+            failIfLoginIsRefused(nowNs);
             failIfTryIsOverdue(nowNs);
         }
         if (waiter.isDone() && !mayBeGranted) {
@@ -153,6 +154,16 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
             lease.cancel();
         }
         return step;
+    }
+
+    private void failIfLoginIsRefused(final long nowNs) {
+        final FencegateException refused = loop.firstLoginRefusal();
+        if (refused != null) {
+            waiter.completeExceptionally(refused);
+        } else if (!loop.hasConnected()) {
+            // Schedules the next check.
+            slot.hasPassed(nowNs + ClientLoop.LOGIN_CHECK_NS, nowNs);
+        }
     }
 
     private void failIfTryIsOverdue(final long nowNs) {

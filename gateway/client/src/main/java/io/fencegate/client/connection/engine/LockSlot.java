@@ -103,6 +103,14 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         }
     }
 
+    /** Returns when a waiter last came closer to its result, but no time before {@code sinceNs}. */
+    long progressNs(final Waiter waiter, final long sinceNs) {
+        if (tenure == null || tenure.waiter != waiter) {
+            return sinceNs;
+        }
+        return tenure.isLoggingIn() ? System.nanoTime() : tenure.progressNs(sinceNs);
+    }
+
     /** Ends a wait for which no server has reported whether the lock is free. */
     void giveUp(final Waiter waiter) {
         waiter.outage = outage(tenure == null ? "sequencer" : tenure.awaitedServer());

@@ -24,7 +24,7 @@ public final class LockTable implements Task {
     /** The limit on names that are held or awaited. A gateway has as many fences by default. */
     static final int LOCKS_MAX = 65_536;
 
-    /** How long a timed acquire waits past its deadline to learn whether the lock is free. */
+    /** How long a timed acquire waits for a silent server, past its deadline, to learn whether the lock is free. */
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long SWEEP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -80,9 +80,7 @@ public final class LockTable implements Task {
         try {
             if (!await(waiter, Math.max(waitNs, 0) - (System.nanoTime() - waiter.createdNs))) {
                 updateIfWaiting(waiter, LockSlot::stopWaiting);
-                if (!await(waiter, graceNs(waiter))) {
-                    updateIfWaiting(waiter, LockSlot::giveUp);
-                }
+                awaitGrace(waiter);
             }
         } catch (final InterruptedException | OutOfMemoryError failure) {
             abandon(waiter);
@@ -92,9 +90,27 @@ public final class LockTable implements Task {
         return outcomeOf(waiter);
     }
 
+    private void awaitGrace(final Waiter waiter) throws InterruptedException {
+        final long startNs = System.nanoTime();
+        long leftNs = graceNs(waiter);
+        while (!await(waiter, leftNs)) {
+            leftNs = loop.locked(() -> checkGrace(waiter, startNs));
+        }
+    }
+
+    /** Returns the time until the next check, or ends the wait if the servers were silent for the grace period. */
+    private long checkGrace(final Waiter waiter, final long startNs) {
+        final long silentNs = System.nanoTime() - waiter.slot.progressNs(waiter, startNs);
+        final long leftNs = graceNs(waiter) + loop.exchangeDelayNs() - silentNs;
+        if (leftNs <= 0) {
+            updateIfWaiting(waiter, LockSlot::giveUp);
+        }
+        return Math.min(leftNs, GRACE_NS);
+    }
+
     /** A scheduled job has one attempt per tick, so that attempt gets the connection's whole timeout. */
     private long graceNs(final Waiter waiter) {
-        return waiter.isTry && waiter.request.isScheduled() ? Math.max(GRACE_NS, loop.timeoutNs()) : GRACE_NS;
+        return waiter.isTry && waiter.request.isScheduled() ? Math.max(GRACE_NS, loop.configuredTimeoutNs()) : GRACE_NS;
     }
 
     /** Withdraws without allocating, or releases what was granted meanwhile. */
@@ -137,9 +153,9 @@ public final class LockTable implements Task {
         try {
             loop.update(() -> {
                 addToSlot(waiter);
-                final Runnable cancelTimers = limitWait(waiter, waitNs);
+                limitWait(waiter, waitNs);
                 waiter.whenComplete((tenure, failure) -> {
-                    cancelTimers.run();
+                    timers.cancel(waiter.timer);
                     // Work under a lock gets its own thread. Thousands of failures at once must not.
                     if (tenure == null || !loop.callbacks().tryExecute(delivery)) {
                         loop.callbacks().executeInOrder(delivery);
@@ -155,15 +171,19 @@ public final class LockTable implements Task {
         return future;
     }
 
-    /** Ends a wait as {@link #acquire} does, and returns what cancels that. */
-    private Runnable limitWait(final Waiter waiter, final long waitNs) {
-        final Timers.Timer stop = timers.schedule(waitNs, () -> updateIfWaiting(waiter, LockSlot::stopWaiting));
-        final Timers.Timer giveUp =
-                timers.scheduleAfter(stop, graceNs(waiter), () -> updateIfWaiting(waiter, LockSlot::giveUp));
-        return () -> {
-            timers.cancel(stop);
-            timers.cancel(giveUp);
-        };
+    /** Ends a wait as {@link #acquire} does. */
+    private void limitWait(final Waiter waiter, final long waitNs) {
+        waiter.timer = timers.schedule(waitNs, () -> {
+            updateIfWaiting(waiter, LockSlot::stopWaiting);
+            limitGrace(waiter, System.nanoTime());
+        });
+    }
+
+    private void limitGrace(final Waiter waiter, final long startNs) {
+        final long leftNs = checkGrace(waiter, startNs);
+        if (!waiter.isDone()) {
+            waiter.timer = timers.schedule(leftNs, () -> limitGrace(waiter, startNs));
+        }
     }
 
     private <T> void deliver(final Waiter waiter, final AcquireFuture<T> future, final Function<Tenure, T> value) {
@@ -413,6 +433,13 @@ public final class LockTable implements Task {
         queuedCount = (int) unfinished.stream().filter(slot -> slot.wasQueued).count();
         loop.idle().setGrantSignal(null);
         unfinished.forEach(slot -> slot.onClientGone(reason));
+    }
+
+    /** Returns whether the writes of any lock have made progress after the given time. Needs the mutex. */
+    boolean hasWrittenSince(final long sinceNs) {
+        return slots.values().stream()
+                .map(LockSlot::tenure)
+                .anyMatch(tenure -> tenure != null && !tenure.outlivesClose() && tenure.progressNs(sinceNs) != sinceNs);
     }
 
     private List<LockSlot> unfinishedSlots() {

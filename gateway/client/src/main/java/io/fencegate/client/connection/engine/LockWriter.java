@@ -70,6 +70,7 @@ public final class LockWriter implements Polled {
     /** How many of those are trims. */
     private int trimsTimedOut;
 
+    private long progressNs = System.nanoTime();
     private long polledNs;
     private int offersSincePoll;
 
@@ -249,7 +250,7 @@ public final class LockWriter implements Polled {
         if (timedOut == 0 || isChunk(session.window().request())) {
             return true;
         }
-        if (!isClosed() && System.nanoTime() - startNs <= loop.timeoutNs()) {
+        if (!isClosed() && !isTimedOut(startNs)) {
             return false;
         }
         throw unanswered(0);
@@ -408,9 +409,25 @@ public final class LockWriter implements Polled {
     }
 
     private void checkTime(final long startNs) {
-        if (System.nanoTime() - startNs > loop.timeoutNs()) {
+        if (System.nanoTime() - startNs > loop.timeoutNs() && loop.locked(() -> isTimedOut(startNs))) {
             throw loop.timedOut("gateway", resource());
         }
+    }
+
+    private boolean isTimedOut(final long startNs) {
+        return System.nanoTime() - progressNs(startNs) > loop.timeoutNs();
+    }
+
+    /** Returns when this writer's requests last came closer to their responses, but no time before {@code sinceNs}. */
+    long progressNs(final long sinceNs) {
+        if (session.isAwaitingTurn()) {
+            progressNs = gateway.progressNs(progressNs);
+        }
+        return sinceNs + Math.max(0, progressNs - sinceNs);
+    }
+
+    boolean isLoggingIn() {
+        return gateway.isLoggingIn();
     }
 
     private static void pause(final long startNs) {
@@ -446,7 +463,7 @@ public final class LockWriter implements Polled {
         }
         final int pendingBefore = session.window().size() - timedOut;
         reportOutcomes();
-        while (hasPending() && tenure.slot.hasPassed(oldestPending().offeredNs + loop.timeoutNs(), nowNs)) {
+        while (hasPending() && tenure.slot.hasPassed(progressNs(oldestPending().offeredNs) + loop.timeoutNs(), nowNs)) {
             timeOutOldest();
         }
 
@@ -496,6 +513,9 @@ public final class LockWriter implements Polled {
 
     private void reportOutcomes() {
         final WriteWindow window = session.window();
+        if (window.hasAnswer()) {
+            progressNs = gateway.progressNs(progressNs);
+        }
         while (window.hasAnswer()) {
             if (timedOut > 0) {
                 reportLate(window);

@@ -1,9 +1,7 @@
 package io.fencegate.client.connection.engine;
 
-import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LastRecord;
 import io.fencegate.client.PendingRead;
-import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.sequencer.SequencerLink;
@@ -14,30 +12,32 @@ import io.fencegate.client.takeover.TrimGuard;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Verdict;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 
 /** Reads records and describes leases for any thread, without blocking the loop. */
 public final class Queries {
+    /** Half of a gateway session's response slots, which leaves room for writes. */
+    private static final int READS_MAX = 128;
+
+    /** Both kinds of query to the sequencer together leave room for renewals in the window of commands. */
+    private static final int COMMANDS_MAX = 48;
+
     private final ClientLoop loop;
     private final SharedReads feeds;
 
-    /** By partition, because a gateway session carries one read at a time. Guarded by the loop's mutex. */
+    /** By partition, so that one that is down delays no other. Guarded by the loop's mutex. */
     private final Map<Integer, QueryQueue<LastRecord>> reads = new HashMap<>();
 
-    private final QueryQueue<LeaseState> descriptions = new QueryQueue<>("sequencer", LeaseState::token);
-    private final QueryQueue<LeaseAnswer> confirmations = new QueryQueue<>("sequencer", LeaseAnswer::token);
+    private final QueryQueue<LeaseState> descriptions;
+    private final QueryQueue<LeaseAnswer> confirmations;
 
     public Queries(final ClientLoop loop, final SharedReads feeds) {
         this.loop = loop;
         this.feeds = feeds;
+        descriptions = new QueryQueue<>(loop, "sequencer", COMMANDS_MAX, LeaseState::token);
+        confirmations = new QueryQueue<>(loop, "sequencer", COMMANDS_MAX, LeaseAnswer::token);
 
         loop.add(descriptions);
         loop.add(confirmations);
@@ -46,7 +46,7 @@ public final class Queries {
     public Optional<LastRecord> read(final String name) {
         loop.checkGateway();
         try {
-            return Optional.of(readsOf(name).call(name, client -> new PendingRead(client, name)::poll));
+            return Optional.of(readsOf(name).call(name, client -> new Read(new PendingRead(client, name))));
         } catch (final RefusedException refused) {
             if (refused.verdict() == Verdict.NO_RECORD || refused.verdict() == Verdict.UNKNOWN_RESOURCE) {
                 return Optional.empty();
@@ -90,86 +90,22 @@ public final class Queries {
         return loop.locked(() -> {
             loop.checkOpen();
             return reads.computeIfAbsent(loop.client().partitionOf(resource), partition -> {
-                final QueryQueue<LastRecord> queue = new QueryQueue<>("gateway", LastRecord::token);
+                final QueryQueue<LastRecord> queue = new QueryQueue<>(loop, "gateway", READS_MAX, LastRecord::token);
                 loop.add(queue);
                 return queue;
             });
         });
     }
 
-    private record Query<T>(
-            String name, Function<FencegateClient, Supplier<T>> start, long createdNs, CompletableFuture<T> result) {}
-
-    /** Runs the queries to one server in order. A started query yields null until it has its response. */
-    private final class QueryQueue<T> implements Task {
-        private final Deque<Query<T>> queries = new ArrayDeque<>();
-        private final String server;
-        private final ToLongFunction<T> tokenOf;
-        private Supplier<T> running;
-
-        QueryQueue(final String server, final ToLongFunction<T> tokenOf) {
-            this.server = server;
-            this.tokenOf = tokenOf;
-        }
-
-        T call(final String name, final Function<FencegateClient, Supplier<T>> start) {
-            final Query<T> query = new Query<>(name, start, System.nanoTime(), new CompletableFuture<>());
-            loop.update(() -> {
-                loop.checkOpen();
-                queries.add(query);
-            });
-            return Futures.join(query.result());
+    private record Read(PendingRead pending) implements QueryQueue.Request<LastRecord> {
+        @Override
+        public LastRecord poll() {
+            return pending.poll();
         }
 
         @Override
-        public boolean work(final long nowNs) {
-            final Query<T> query = queries.peek();
-            if (query == null) {
-                return false;
-            }
-            try {
-                if (nowNs - query.createdNs() > loop.timeoutNs()) {
-                    throw loop.timedOut(server, query.name());
-                }
-                if (loop.isReconnecting()) {
-                    return false;
-                }
-                if (running == null) {
-                    running = query.start().apply(loop.client());
-                }
-                final T response = running.get();
-                if (response == null) {
-                    return false;
-                }
-                loop.onTokenSeen(query.name(), tokenOf.applyAsLong(response), query.createdNs());
-                query.result().complete(response);
-            } catch (final FencegateException | IllegalStateException failure) {
-                query.result().completeExceptionally(failure);
-            }
-            queries.remove();
-            running = null;
-            return true;
-        }
-
-        @Override
-        public boolean isResting() {
-            return queries.isEmpty();
-        }
-
-        @Override
-        public boolean isDone() {
-            return loop.isClosed() && queries.isEmpty();
-        }
-
-        @Override
-        public void onClosing() {
-            queries.forEach(query -> query.result().completeExceptionally(loop.closedException()));
-            queries.clear();
-        }
-
-        @Override
-        public void onClientGone(final String reason) {
-            running = null;
+        public long progressNs(final long sinceNs) {
+            return pending.progressNs(sinceNs);
         }
     }
 }

@@ -57,7 +57,7 @@ public final class Reachability implements Task {
         }
         if (server == null || wasReached) {
             reachedNs = nowNs;
-        } else if (nowNs - reachedNs > OUTAGE_MIN_NS) {
+        } else if (nowNs - reachedNs > OUTAGE_MIN_NS + loop.exchangeDelayNs()) {
             reportOutage(server, nowNs);
         }
         wasReached = server == null;

@@ -40,7 +40,7 @@ final class RelaySleep {
     private final SocketWait sleeper;
 
     /** Null before the first client. */
-    private RelayLink link;
+    private volatile RelayLink link;
 
     private IntSupplier clientPoll;
     private long events;
@@ -79,6 +79,11 @@ final class RelaySleep {
         link = clientLink;
     }
 
+    /** Thread-safe. */
+    long exchangeDelayNs() {
+        return link == null ? 0 : link.exchangeDelayNs();
+    }
+
     int pollClient() {
         return link.cycle(clientPoll);
     }
@@ -102,7 +107,8 @@ final class RelaySleep {
             sleepNs = RECONNECTING_NS;
             return;
         }
-        link.limitLoadDelay(Math.min(locks.ttlShortestNs() / TTL_DIVISOR, loop.timeoutNs() / TIMEOUT_DIVISOR));
+        link.limitLoadDelay(
+                Math.min(locks.ttlShortestNs() / TTL_DIVISOR, loop.configuredTimeoutNs() / TIMEOUT_DIVISOR));
         final SleepPlan plan = link.plan();
         for (int i = 0; i < tasks.size(); i++) {
             plan.wakeWithin(tasks.get(i).quietNs(nowNs));

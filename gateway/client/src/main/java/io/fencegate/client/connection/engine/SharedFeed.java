@@ -124,17 +124,23 @@ public final class SharedFeed implements RecordFeed {
                     progressNs = nowNs;
                     loop.wake();
                 }
-                if (Thread.currentThread().isInterrupted() || nowNs - progressNs > loop.timeoutNs()) {
+                if (Thread.currentThread().isInterrupted() || seen >= 0 && isTimedOut(nowNs - progressNs)) {
                     throw loop.locked(request, CursorRequest::unreachable);
                 }
                 if (seen < 0) {
                     return;
                 }
+                loop.checkFirstLogin();
                 LockSupport.parkNanos(PARK_MAX_NS);
             }
         } finally {
             loop.locked(() -> waiter = null);
         }
+    }
+
+    private boolean isTimedOut(final long waitedNs) {
+        return waitedNs > loop.timeoutNs()
+                && loop.locked(() -> !isReady() && request.silentNs(waitedNs) > loop.timeoutNs());
     }
 
     private boolean isReady() {

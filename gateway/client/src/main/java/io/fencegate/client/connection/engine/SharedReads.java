@@ -50,6 +50,11 @@ public final class SharedReads implements Task {
         return feed;
     }
 
+    /** Returns how long the network may delay a read. */
+    public long exchangeDelayNs() {
+        return loop.exchangeDelayNs();
+    }
+
     /** Returns the plain offsets that this connection has returned. */
     public ReturnedOffsets returned() {
         return returned;
@@ -207,11 +212,12 @@ public final class SharedReads implements Task {
                 hasProgress = true;
             }
             try {
+                loop.checkFirstLogin();
                 if (pages.isEnded()) {
                     final List<ResourceInfo> resources = pages.result();
                     resources.forEach(resource -> loop.onTokenSeen(resource.name(), resource.fenceToken(), createdNs));
                     result.complete(resources);
-                } else if (nowNs - progressNs > loop.timeoutNs()) {
+                } else if (pages.silentNs(nowNs - progressNs) > loop.timeoutNs()) {
                     throw pages.unreachable();
                 }
             } catch (final RuntimeException failure) {

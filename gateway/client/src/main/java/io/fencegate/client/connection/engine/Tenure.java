@@ -453,7 +453,17 @@ public abstract class Tenure {
     }
 
     final boolean isOpenOverdue(final long nowNs) {
-        return slot.hasPassed(openedNs + loop.timeoutNs(), nowNs);
+        return slot.hasPassed(progressNs(openedNs) + loop.timeoutNs(), nowNs);
+    }
+
+    /** See {@link LockWriter#progressNs}. */
+    final long progressNs(final long sinceNs) {
+        return writes == null ? sinceNs : writes.progressNs(sinceNs);
+    }
+
+    /** Whether the lock is granted, and its open waits for the login at the gateway. */
+    final boolean isLoggingIn() {
+        return !isOpen() && writes.isLoggingIn();
     }
 
     /** Whether the waiter may not wait, and the timeout has passed since its call. */

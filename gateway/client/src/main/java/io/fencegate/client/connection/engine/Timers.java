@@ -26,10 +26,6 @@ final class Timers implements Task {
         return add(System.nanoTime() - createdNs + Math.max(0, Math.min(delayNs, DELAY_MAX_NS)), action);
     }
 
-    Timer scheduleAfter(final Timer earlier, final long delayNs, final Runnable action) {
-        return add(earlier.dueNs() + delayNs, action);
-    }
-
     void cancel(final Timer timer) {
         timers.remove(timer);
     }

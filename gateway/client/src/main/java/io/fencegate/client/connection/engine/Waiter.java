@@ -33,6 +33,9 @@ final class Waiter extends CompletableFuture<Tenure> {
     /** Whether a full heap has kept a single write from giving up its hold. Any thread may set it. */
     volatile boolean hasFailedToRelease;
 
+    /** Ends the wait or the grace period of an asynchronous request. */
+    Timers.Timer timer;
+
     private long floorSeen;
 
     Waiter(final LockRequest request, final boolean mayWait, final Thread caller) {

@@ -27,6 +27,11 @@ public final class SilenceTimer {
         return isWaiting && nowNs - sinceNs >= SILENCE_NS;
     }
 
+    /** Returns whether the last observation's silence is too long even for a link with this delay. */
+    public boolean exceeds(final long nowNs, final long linkDelayNs) {
+        return silentNs(nowNs) - linkDelayNs >= SILENCE_NS;
+    }
+
     /** Returns for how long a response has been due, as of the last observation. */
     public long silentNs(final long nowNs) {
         return wasWaiting ? nowNs - sinceNs : 0;

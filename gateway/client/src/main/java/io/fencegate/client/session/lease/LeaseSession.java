@@ -42,6 +42,7 @@ public final class LeaseSession {
     private LeaseCommand oldest;
     private LeaseCommand newest;
     private long transportEpoch = SequencerTransport.DISCONNECTED;
+    private long linkDelayNs;
     private int size;
     private int queuedCount;
     private int repeatCount;
@@ -267,7 +268,7 @@ public final class LeaseSession {
     }
 
     private void settle(final LeaseCommand command, final long nowNs) {
-        if (!command.isDone() && command.pace().isOver(nowNs)) {
+        if (!command.isDone() && command.pace().isOver(nowNs - linkDelayNs)) {
             command.onTimedOut();
         }
         if (command.isDone()) {
@@ -301,7 +302,7 @@ public final class LeaseSession {
 
     private void scheduleDeadline(final LeaseCommand command) {
         if (command.pace().isBounded()) {
-            scheduler.wakeBy(command, command.pace().deadlineNs());
+            scheduler.wakeBy(command, command.pace().deadlineNs() + linkDelayNs);
         }
     }
 
@@ -320,6 +321,7 @@ public final class LeaseSession {
 
     /** Sends the commands that are due, and drops a silent connection. Returns the work count. */
     public int send(final SequencerTransport transport, final long realNs, final long nowNs) {
+        linkDelayNs = transport.linkDelayNs();
         if (transport.epoch() != transportEpoch) {
             transportEpoch = transport.epoch();
             toSend.clear();
@@ -396,6 +398,6 @@ public final class LeaseSession {
 
     /** Returns true once when nothing was received for several attempts. The next silence may last longer. */
     public boolean takeSilence(final long nowNs) {
-        return silence.takeTimeout(nowNs);
+        return silence.takeTimeout(nowNs - linkDelayNs);
     }
 }

@@ -13,4 +13,9 @@ public interface SequencerTransport {
 
     /** Ends a session that has been silent for too long. The transport starts another one after a backoff. */
     void drop(long realNs);
+
+    /** Returns how long the network may delay a response. That time counts towards no timeout. */
+    default long linkDelayNs() {
+        return 0;
+    }
 }

@@ -94,4 +94,9 @@ public interface SessionPort {
         lose(reason);
         return true;
     }
+
+    /** Returns how much of a wait that lasts until now is the gateway's silence, and not the time of a transfer. */
+    default long silentNs(final long waitedNs) {
+        return waitedNs;
+    }
 }

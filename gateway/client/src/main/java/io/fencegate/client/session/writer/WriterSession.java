@@ -67,6 +67,9 @@ public final class WriterSession {
     private boolean hasResponse;
     private boolean isReopening;
 
+    /** Whether a request was refused or lost since the last success. */
+    private boolean isRetrying;
+
     // These belong to the WriterSessions that drives this writer.
     WriterSessions group;
     WriterSession nextWithToken;
@@ -258,7 +261,7 @@ public final class WriterSession {
         final boolean expectsResponse = openId != 0 || responsesToSkip > 0 || window.inFlight() > 0 || isTrimInFlight();
         if (hasResponse || hasSettled || sessionNumber == SessionPort.NONE || !expectsResponse) {
             times.onResponse(timeNs);
-        } else if (times.isAttemptTimedOut(timeNs)
+        } else if (times.isAttemptTimedOut(timeNs, port)
                 && port.onOverdue(openId != 0 ? "timedOut=open" : "timedOut=write")) {
             onSessionLost(port.lossReason());
         }
@@ -378,6 +381,7 @@ public final class WriterSession {
     }
 
     private void backOff() {
+        isRetrying = true;
         if (backoff == null) {
             backoff = times.callTimes().newBackoff(jitter);
         }
@@ -385,12 +389,14 @@ public final class WriterSession {
     }
 
     private void resetBackoff() {
+        isRetrying = false;
         if (backoff != null) {
             backoff.onSuccess();
         }
     }
 
     private void onSessionLost(final String reason) {
+        isRetrying |= openId != 0 || window.inFlight() > 0 || isTrimInFlight();
         abandonOpen();
         if (trims != null) {
             trims.abandon();
@@ -546,6 +552,7 @@ public final class WriterSession {
             sequenceNext = found.sequenceLast() + 1;
         }
         hasSettled |= window.unsettled() < unsettled;
+        isRetrying &= window.unsettled() > 0;
         isReopening = false;
         notifyObserver();
     }
@@ -758,6 +765,11 @@ public final class WriterSession {
     boolean isIdle() {
         final boolean hasWork = window.unsettled() > 0 || responsesToSkip > 0 || isTrimRepeatDue();
         return !life.isActive() || life.state() == WriterState.OPEN && !hasWork;
+    }
+
+    /** {@return whether it has a request on its first attempt, which any progress of the session brings closer} */
+    public boolean isAwaitingTurn() {
+        return !isRetrying && !isIdle();
     }
 
     /** Whether all that the writer needs is to send an open. A first open also needs its timeout during an outage. */

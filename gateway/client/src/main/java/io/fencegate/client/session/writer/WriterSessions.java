@@ -135,8 +135,10 @@ public final class WriterSessions {
             all().forEach(this::wake);
             sessionNumber = port.number();
         }
+        // On a slow link, waiting writes would take all the room for as long as they keep coming.
+        int workCount = awaitingRoom.isEmpty() ? 0 : open(awaitingOpen, 1, nowNs, port);
         // A caller waits for a first open, so new writers must not overtake it.
-        int workCount = sendWaiting(nowNs, port) + open(awaitingOpen, Integer.MAX_VALUE, nowNs, port);
+        workCount += sendWaiting(nowNs, port) + open(awaitingOpen, Integer.MAX_VALUE, nowNs, port);
         for (int count = busy.size(); count > 0; count--) {
             final WriterSession writer = busy.remove();
             writer.isInBusyQueue = false;

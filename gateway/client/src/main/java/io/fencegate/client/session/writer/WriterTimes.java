@@ -32,8 +32,9 @@ final class WriterTimes {
     }
 
     /** Returns whether a response is overdue. If so, the next attempt starts, with twice the timeout. */
-    boolean isAttemptTimedOut(final long nowNs) {
-        if (nowNs - attemptStartNs < attemptNs) {
+    boolean isAttemptTimedOut(final long nowNs, final SessionPort port) {
+        final long waitedNs = nowNs - attemptStartNs;
+        if (waitedNs < attemptNs || port.silentNs(waitedNs) < attemptNs) {
             return false;
         }
         attemptStartNs = nowNs;

@@ -207,4 +207,29 @@ class LeaseSessionTest {
         answer.onHeld(LeaseVerdict.GRANTED, 7, 8, ttlMs, remainingMs);
         assertEquals(mustRenew, answer.mustRenew());
     }
+
+    @Test
+    void theDelayOfTheLinkCountsTowardsNoTimeout() {
+        final LeaseCommand command = acquire(REQUEST, 10);
+        session.send(new SlowTransport(1, seconds(2)), 0, 0);
+        assertFalse(session.takeSilence(seconds(4)));
+        assertTrue(session.takeSilence(seconds(5)));
+
+        session.settle(seconds(11));
+        assertFalse(command.isTimedOut());
+        session.settle(seconds(12));
+        assertTrue(command.isTimedOut());
+    }
+
+    private record SlowTransport(long epoch, long linkDelayNs) implements SequencerTransport {
+        @Override
+        public boolean send(final LeaseCommand command) {
+            return true;
+        }
+
+        @Override
+        public void drop(final long realNs) {
+            throw new AssertionError("the session was dropped");
+        }
+    }
 }
