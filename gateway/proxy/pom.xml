@@ -140,5 +140,42 @@
                 </plugins>
             </build>
         </profile>
+        <profile>
+            <id>full</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <!-- The API's tests with a login over a slow link. They mostly wait, so those of a class run at once. -->
+                                <id>distant</id>
+                                <goals>
+                                    <goal>test</goal>
+                                </goals>
+                                <configuration>
+                                    <testClassesDirectory>${root.directory}/gateway/testkit/target/test-classes</testClassesDirectory>
+                                    <additionalClasspathElements>${project.build.testOutputDirectory}</additionalClasspathElements>
+                                    <groups>distant</groups>
+                                    <excludedGroups>aeron,loopback</excludedGroups>
+                                    <reportNameSuffix>distant</reportNameSuffix>
+                                    <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+                                    <systemPropertyVariables>
+                                        <tests.distant>true</tests.distant>
+                                        <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+                                        <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+                                        <junit.jupiter.execution.parallel.mode.default>concurrent</junit.jupiter.execution.parallel.mode.default>
+                                        <junit.jupiter.execution.parallel.mode.classes.default>same_thread</junit.jupiter.execution.parallel.mode.classes.default>
+                                        <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
+                                        <junit.jupiter.execution.parallel.config.fixed.parallelism>16</junit.jupiter.execution.parallel.config.fixed.parallelism>
+                                    </systemPropertyVariables>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
     </profiles>
 </project>

@@ -21,8 +21,11 @@ import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.cluster.driver.WakingDriver;
 import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.core.login.Credentials;
 import io.fencegate.journal.Floor;
 import io.fencegate.replica.MemberConfig;
 import io.fencegate.sequencer.MemberEndpoints;
@@ -57,6 +60,7 @@ public final class EmbeddedDeployment implements AutoCloseable {
     private final Components ports = new Components(() -> false);
     private final Path directory;
     private final Path aeronDirectory;
+    private final Credentials credentials;
     private final List<MemberEndpoints> nodes;
     private final EmbeddedSequencer sequencer;
     private final EmbeddedGateway gateway;
@@ -71,6 +75,17 @@ public final class EmbeddedDeployment implements AutoCloseable {
      */
     public EmbeddedDeployment(
             final Path directory, final int nodeCount, final int gatewayCount, final IssuerRule issuer) {
+        this(directory, nodeCount, gatewayCount, issuer, CredentialBook.NONE);
+    }
+
+    /** Like the other constructor, for servers that require a login unless the credentials are empty. */
+    public EmbeddedDeployment(
+            final Path directory,
+            final int nodeCount,
+            final int gatewayCount,
+            final IssuerRule issuer,
+            final Credentials credentials) {
+        this.credentials = credentials;
         this.directory = directory;
         aeronDirectory = directory.resolve("aeron");
         final Configuration configuration = EmbeddedSettings.of(issuer);
@@ -166,12 +181,14 @@ public final class EmbeddedDeployment implements AutoCloseable {
 
     private List<SequencerConfig> nodeConfigs(final Configuration configuration, final SealKey.Source keys) {
         final Path state = DataDirectory.sequencer(directory);
-        return Sequencers.configs(configuration, nodes, state, aeronDirectory, keys, Admission.ANONYMOUS);
+        final Admission admission = new Admission(Admission.SESSIONS_MAX_DEFAULT, credentials, Principal.ANONYMOUS);
+        return Sequencers.configs(configuration, nodes, state, aeronDirectory, keys, admission);
     }
 
     private GatewayConfig gatewayConfig(final Configuration configuration, final int port, final SealKey.Source keys) {
         return Gateways.config(
-                EmbeddedSettings.withUdp(configuration, HOST, port), directory, aeronDirectory.toString(), keys);
+                        EmbeddedSettings.withUdp(configuration, HOST, port), directory, aeronDirectory.toString(), keys)
+                .withCredentials(credentials);
     }
 
     private List<MemberConfig> memberConfigs(
@@ -181,7 +198,8 @@ public final class EmbeddedDeployment implements AutoCloseable {
         final List<MemberConfig> configs = new ArrayList<>();
         for (int id = 0; id < count; id++) {
             final Path own = directory.resolve("aeron-member" + id);
-            final GatewayConfig shared = Gateways.config(configuration, directory, own.toString(), keys);
+            final GatewayConfig shared = Gateways.config(configuration, directory, own.toString(), keys)
+                    .withCredentials(credentials);
             configs.add(settings.config(id, addresses, directory, shared, Floor.NONE));
         }
         return configs;

@@ -3,14 +3,18 @@ package io.fencegate.proxy;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
 
-/** Forwards connections from a loopback port to another, as a load balancer does, and can lose their bytes. */
+/** Forwards connections from a loopback port to another, as a load balancer does, and can delay or lose their bytes. */
 final class TcpForwarder implements AutoCloseable {
     /** Whether what the server sends is dropped. */
     volatile boolean dropsReplies;
@@ -20,9 +24,18 @@ final class TcpForwarder implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 0, ProxyFixture.LOOPBACK.getAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
+    private final long oneWayNs;
+    private final long byteNs;
     private volatile int target;
 
     TcpForwarder(final int target) throws IOException {
+        this(target, Duration.ZERO, Long.MAX_VALUE);
+    }
+
+    /** Gives each connection a link of its own, whose queues have no limit. */
+    TcpForwarder(final int target, final Duration roundTrip, final long bitsPerSecond) throws IOException {
+        oneWayNs = roundTrip.toNanos() / 2;
+        byteNs = TimeUnit.SECONDS.toNanos(Byte.SIZE) / bitsPerSecond;
         this.target = target;
         threads.execute(this::accept);
     }
@@ -55,19 +68,33 @@ final class TcpForwarder implements AutoCloseable {
     }
 
     private void copy(final Socket from, final Socket to, final boolean isReply) {
-        final byte[] bytes = new byte[16 * 1024];
-        try (to) {
+        final byte[] bytes = new byte[4 * 1024];
+        final ExecutorService delivery = Executors.newSingleThreadExecutor();
+        long sentNs = System.nanoTime();
+        try {
             to.setTcpNoDelay(true);
             for (int length = 0; length >= 0; length = from.getInputStream().read(bytes)) {
                 if (isReply && dropsReplies) {
                     droppedLength.addAndGet(length);
                 } else {
-                    to.getOutputStream().write(bytes, 0, length);
+                    sentNs += Math.max(0, System.nanoTime() - sentNs) + length * byteNs;
+                    delivery.submit(writeAt(sentNs + oneWayNs, to, Arrays.copyOf(bytes, length)));
                 }
             }
         } catch (final IOException expected) {
             // One side has closed.
+        } finally {
+            delivery.execute(() -> CloseHelper.quietClose(to));
+            delivery.shutdown();
         }
+    }
+
+    private static Callable<Void> writeAt(final long dueNs, final Socket to, final byte[] bytes) {
+        return () -> {
+            TimeUnit.NANOSECONDS.sleep(dueNs - System.nanoTime());
+            to.getOutputStream().write(bytes);
+            return null;
+        };
     }
 
     @Override

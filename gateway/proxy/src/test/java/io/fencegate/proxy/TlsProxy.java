@@ -7,10 +7,13 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.proxy.engine.ClientBackend;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.IoUtil;
 
@@ -18,6 +21,7 @@ import org.agrona.IoUtil;
 public final class TlsProxy implements AutoCloseable {
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final Path directory = Files.createTempDirectory("fencegate-tls-");
+    private final List<TcpForwarder> links = new CopyOnWriteArrayList<>();
     private final Path pem;
     private final Proxy proxy;
 
@@ -55,6 +59,17 @@ public final class TlsProxy implements AutoCloseable {
         return url + "?order=listed&ca=" + pem;
     }
 
+    /** Returns a URL that leads through a new slow link. The login is empty, or ends with its {@code @}. */
+    public String distantUrl(final String login, final Duration roundTrip, final long bitsPerSecond) {
+        try {
+            final TcpForwarder link = new TcpForwarder(port(), roundTrip, bitsPerSecond);
+            links.add(link);
+            return url(login, link.port());
+        } catch (final IOException noPort) {
+            throw new UncheckedIOException(noPort);
+        }
+    }
+
     int port() {
         return proxy.address().getPort();
     }
@@ -66,6 +81,7 @@ public final class TlsProxy implements AutoCloseable {
     @Override
     public void close() {
         proxy.close();
+        links.forEach(TcpForwarder::close);
         IoUtil.delete(directory.toFile(), true);
         assertNull(failure.get());
         assertEquals(0, counter(ProxyCounter.PROTOCOL_ERRORS));

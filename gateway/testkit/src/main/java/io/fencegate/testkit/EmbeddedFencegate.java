@@ -11,6 +11,7 @@ import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
+import io.fencegate.core.login.CredentialBook;
 import io.fencegate.journal.Floor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,15 +39,22 @@ public final class EmbeddedFencegate implements AutoCloseable {
     /** Gives each new instance a route, unless it is null. */
     static volatile Function<ClientConfig, Route> routes;
 
+    /** The login that each new instance requires, or null. */
+    static volatile Account requiredAccount;
+
     private static final int START_ATTEMPTS = 3;
     private static final int MEMBERS = 3;
 
     private final List<FencegateConnection> connections = new ArrayList<>();
     private final List<Grant> pendingFences = new ArrayList<>();
+    private final Account account = requiredAccount;
     private final Path directory;
     private final EmbeddedDeployment servers;
     private Route route;
     private boolean isClosed;
+
+    /** A login, and the credentials with which the servers check it. */
+    record Account(String principal, String secret, CredentialBook credentials) {}
 
     /** Another way to the servers, with which the proxy's tests run those of the client. */
     interface Route extends AutoCloseable {
@@ -59,7 +67,8 @@ public final class EmbeddedFencegate implements AutoCloseable {
     private EmbeddedFencegate(final int nodes, final int gateways, final IssuerRule issuer) throws IOException {
         directory = Files.createTempDirectory("fencegate-");
         try {
-            servers = new EmbeddedDeployment(directory, nodes, gateways, issuer);
+            servers = new EmbeddedDeployment(
+                    directory, nodes, gateways, issuer, account == null ? CredentialBook.NONE : account.credentials());
         } catch (final RuntimeException failure) {
             IoUtil.delete(directory.toFile(), true);
             throw failure;
@@ -165,9 +174,10 @@ public final class EmbeddedFencegate implements AutoCloseable {
     /** {@return a configuration for the polling client} */
     public ClientConfig clientConfig() {
         final LocalEndpoints endpoints = servers.endpoints();
-        return ClientConfig.of(endpoints.aeronDirectory())
+        final ClientConfig config = ClientConfig.of(endpoints.aeronDirectory())
                 .withSequencer(endpoints.sequencer())
                 .withGateway(endpoints.gateway());
+        return account == null ? config : config.withCredentials(account.principal(), account.secret());
     }
 
     /** {@return the gateway's journal directory, or member 0's if it is replicated} */

@@ -9,10 +9,12 @@ import io.fencegate.testkit.FencegateExtension;
 import io.fencegate.testsupport.Await;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A leader that steps down while its callback runs, or after a write that has failed unseen. */
+@Tag("distant")
 @ExtendWith(FencegateExtension.class)
 class CandidateStopTest {
     @Test

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Locks and writes against real servers. */
 @Tag("jdk")
+@Tag("distant")
 @ExtendWith(FencegateExtension.class)
 class FencedLockTest {
 
@@ -96,6 +97,7 @@ class FencedLockTest {
     }
 
     @Test
+    @Tag("loopback")
     void abandonedAcquiresLeaveNoLeaseAndNoState(final FencegateConnection gate, final FencegateConnection other)
             throws Exception {
         for (int i = 0; i < 60; i++) {
@@ -133,6 +135,7 @@ class FencedLockTest {
     }
 
     @Test
+    @Tag("loopback")
     void manyWaitsDoNotBlockAFreeLock(final EmbeddedFencegate kit) throws Exception {
         final String url = kit.udpUrl().split("\\?")[0];
         try (FencegateConnection gate = FencegateConnection.connect(url)) {
@@ -154,6 +157,7 @@ class FencedLockTest {
     }
 
     @Test
+    @Tag("loopback")
     void asyncWritesStayInOrderAndContinuationsMayBlock(final EmbeddedFencegate kit) throws Exception {
         try (FencegateConnection gate = FencegateConnection.connect(kit.udpUrl());
                 HeldLock held = gate.lock("async").acquire()) {

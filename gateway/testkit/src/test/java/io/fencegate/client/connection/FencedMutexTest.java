@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The lock that belongs to no thread. */
 @Tag("system")
+@Tag("distant")
 @ExtendWith(FencegateExtension.class)
 class FencedMutexTest {
     private static final Duration HOUR = Duration.ofHours(1);
@@ -69,6 +70,7 @@ class FencedMutexTest {
     }
 
     @Test
+    @Tag("loopback")
     void aCancellationThatRacesWithTheGrantLeavesNoLease(
             final FencegateConnection gate, final FencegateConnection other) throws Exception {
         final List<Future<HeldLock>> reachable = new ArrayList<>();
@@ -152,6 +154,7 @@ class FencedMutexTest {
     }
 
     @Test
+    @Tag("loopback")
     void closingFailsEveryWaitingFuture(final FencegateConnection gate, final FencegateConnection other)
             throws Exception {
         other.lock("closing").lock();

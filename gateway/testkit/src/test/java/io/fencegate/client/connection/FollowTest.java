@@ -41,6 +41,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Reads from an offset, follows and listings against a real gateway. */
 @Tag("system")
+@Tag("distant")
 @ExtendWith(FencegateExtension.class)
 class FollowTest {
     @Test
@@ -86,6 +87,7 @@ class FollowTest {
     }
 
     @Test
+    @Tag("loopback")
     void aFollowerOutlivesAnOutageButNotADeletion(final EmbeddedFencegate kit, final FencegateConnection gate)
             throws Exception {
         final BlockingQueue<LogRecord> received = new LinkedBlockingQueue<>();
@@ -111,6 +113,7 @@ class FollowTest {
     }
 
     @Test
+    @Tag("loopback")
     void aThousandFollowersShareThreadsAndPassASlowOne(final FencegateConnection gate) throws Exception {
         final Semaphore slow = new Semaphore(0);
         final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -140,6 +143,7 @@ class FollowTest {
     }
 
     @Test
+    @Tag("loopback")
     void aFollowerReportsItsEndEvenIfTheHeapIsFullThen(final FencegateConnection gate) throws Exception {
         final AtomicBoolean isFull = new AtomicBoolean(true);
         final RuntimeException planted = new RuntimeException() {
@@ -164,6 +168,7 @@ class FollowTest {
     }
 
     @Test
+    @Tag("loopback")
     void aFollowerContinuesWhenThreadsCanBeStartedAgain(final EmbeddedFencegate kit, final FencegateConnection gate)
             throws Exception {
         final AtomicBoolean isExhausted = new AtomicBoolean();
@@ -187,6 +192,7 @@ class FollowTest {
     }
 
     @Test
+    @Tag("loopback")
     void aFollowerEndsWithAConnectionThatClosedWhileNoThreadCouldStart(final EmbeddedFencegate kit) {
         final AtomicBoolean isExhausted = new AtomicBoolean();
         final AtomicInteger refusals = new AtomicInteger();
@@ -237,6 +243,7 @@ class FollowTest {
     }
 
     @Test
+    @Tag("loopback")
     void thePollingReaderAllocatesNothingPerRecord(final EmbeddedFencegate kit, final FencegateConnection gate)
             throws Exception {
         try (HeldLock held = gate.lock("polling").acquire()) {

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Elections against real servers. */
 @Tag("system")
+@Tag("distant")
 @ExtendWith(FencegateExtension.class)
 class LeaderElectionTest {
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();

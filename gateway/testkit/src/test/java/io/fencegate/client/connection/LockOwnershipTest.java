@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A reentrant lock whose holds leave their thread, or are never given up. */
 @Tag("system")
+@Tag("distant")
 @ExtendWith(FencegateExtension.class)
 class LockOwnershipTest {
 
@@ -44,6 +45,7 @@ class LockOwnershipTest {
     }
 
     @Test
+    @Tag("loopback")
     void aSlowWorkerCannotFollowOneThatOverlappedIt(final FencegateConnection gate) throws Exception {
         final HeldLock slow = gate.lock("slow").acquire();
         final HeldLock fast = gate.lock("slow").acquire();

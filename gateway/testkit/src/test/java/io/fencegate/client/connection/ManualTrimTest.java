@@ -17,10 +17,12 @@ import io.fencegate.testkit.FencegateExtension;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A trim by hand must leave a replicated log in a state from which a new standby can start. */
+@Tag("distant")
 @ExtendWith(FencegateExtension.class)
 class ManualTrimTest {
     private final List<String> entries = new ArrayList<>();

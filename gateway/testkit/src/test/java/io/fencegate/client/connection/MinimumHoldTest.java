@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Minimum hold times, and leases without renewal. */
 @Tag("system")
+@Tag("distant")
 @ExtendWith(FencegateExtension.class)
 class MinimumHoldTest {
     private static final Duration SECOND = Duration.ofSeconds(1);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A lease that outlasts its unlock. */
 @Tag("system")
+@Tag("distant")
 @ExtendWith(FencegateExtension.class)
 class RetainedLeaseTest {
     @Test

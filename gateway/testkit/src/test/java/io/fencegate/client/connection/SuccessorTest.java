@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A response that shows a successor ends the tenure, long before the next renewal would. */
+@Tag("distant")
 @ExtendWith(FencegateExtension.class)
 class SuccessorTest {
     private static final Duration TTL = Duration.ofHours(1);

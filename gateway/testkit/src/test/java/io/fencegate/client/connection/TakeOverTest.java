@@ -47,6 +47,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Replicated logs against a real gateway. */
 @Tag("system")
+@Tag("distant")
 @ExtendWith(FencegateExtension.class)
 class TakeOverTest {
     private final Entries first = new Entries();
@@ -104,6 +105,7 @@ class TakeOverTest {
     }
 
     @Test
+    @Tag("loopback")
     void aGatewayRestartKeepsTheTenureButAWriteInDoubtEndsIt(
             final EmbeddedFencegate kit, final FencegateConnection other) throws Exception {
         final ReplicatedLog standby = other.log("restart", second);
@@ -263,6 +265,7 @@ class TakeOverTest {
     }
 
     @Test
+    @Tag("loopback")
     void thePollingClientServesItsLeasesWhileASlowStateSaves(final EmbeddedFencegate kit) {
         final Duration minute = Duration.ofMinutes(1);
         final List<PendingLease> acquires = new ArrayList<>();

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A write's failure that no call or future has shown is thrown by the next write, flush or close. */
 @Tag("system")
+@Tag("distant")
 @ExtendWith(FencegateExtension.class)
 class UnseenFailureTest {
     private static final byte[] RECORD = bytes("a");
@@ -96,6 +97,7 @@ class UnseenFailureTest {
     }
 
     @Test
+    @Tag("loopback")
     void aFencedWriteIsThrownByTheNextWriteOrByALateClose(final EmbeddedFencegate kit, final FencegateConnection gate)
             throws Exception {
         try (HeldLock held = gate.mutex("told").acquire()) {
@@ -114,6 +116,7 @@ class UnseenFailureTest {
     }
 
     @Test
+    @Tag("loopback")
     void aTimedOutWriteThatIsThenRefusedIsNotOvertaken(final EmbeddedFencegate kit) throws Exception {
         try (FencegateConnection gate = FencegateConnection.connect(kit.url() + "&timeout=3s")) {
             final HeldLock blocking = gate.mutex("blocking").acquire();
@@ -162,6 +165,7 @@ class UnseenFailureTest {
     }
 
     @Test
+    @Tag("loopback")
     void flushDoesNotReturnWhileAWritesOutcomeIsUnknown(final EmbeddedFencegate kit) throws Exception {
         try (FencegateConnection gate = FencegateConnection.connect(kit.url() + "&timeout=2s");
                 HeldLock held = gate.mutex("unsettled").acquire()) {
