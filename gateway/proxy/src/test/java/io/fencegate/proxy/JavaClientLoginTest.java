@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,6 +87,26 @@ class JavaClientLoginTest {
                 LoginRefusedException.class, () -> FencegateConnection.connect(proxy.url(login, proxy.port())));
         assertEquals(refusal, refused.refusal());
         assertFalse(refused.getMessage().contains("horse"), refused.getMessage());
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aBackgroundConnectionThrowsItsRefusalUntilTheLoginFileIsCorrected() throws Exception {
+        final Path login = write("background.login", "alice:wrong-horse-battery");
+        try (FencegateConnection gate =
+                FencegateConnection.connectInBackground(proxy.url() + "&timeout=1h&credentials=" + login)) {
+            assertThrows(LoginRefusedException.class, () -> gate.mutex("late").acquire());
+            assertThrows(LoginRefusedException.class, () -> gate.lock("late").tryLock());
+            assertThrows(
+                    LoginRefusedException.class, () -> gate.election("late").leader());
+            assertThrows(LoginRefusedException.class, () -> gate.read("late"));
+            assertThrows(LoginRefusedException.class, () -> gate.read("late", 0, record -> {}));
+            assertThrows(LoginRefusedException.class, () -> gate.list(""));
+
+            TestCertificate.write(login, "alice:" + SECRET);
+            Await.until(() -> gate.failure().isEmpty());
+            assertTrue(gate.mutex("late").write(new byte[1]).verdict().isSuccess());
+        }
     }
 
     @Test
