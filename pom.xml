@@ -103,6 +103,8 @@
         <spring-integration-7.version>7.2.0</spring-integration-7.version>
         <!-- Jackson's annotations: only to compile the starter against Boot's Health class. -->
         <jackson-annotations.version>2.21</jackson-annotations.version>
+        <!-- Hibernate: the JPA provider in the starter's tests. -->
+        <hibernate.version>6.6.53.Final</hibernate.version>
         <!-- MariaDB's JDBC driver: in tests only. -->
         <mariadb.version>3.5.11</mariadb.version>
         <!-- JUnit 5: tests. -->

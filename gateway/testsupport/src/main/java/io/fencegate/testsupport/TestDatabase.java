@@ -30,8 +30,11 @@ import javax.sql.DataSource;
 public final class TestDatabase implements AutoCloseable {
     private final Path directory = Files.createTempDirectory(Path.of("/tmp"), "fencegate-sql-");
     private final int port = freePort();
+    private final Kind kind;
 
     private Process server;
+    private Process pooler;
+    private String adminUrl;
     private String url;
 
     /** The database products. */
@@ -40,12 +43,14 @@ public final class TestDatabase implements AutoCloseable {
         MARIADB
     }
 
-    private TestDatabase() throws IOException {}
+    private TestDatabase(final Kind kind) throws IOException {
+        this.kind = kind;
+    }
 
     public static TestDatabase start(final Kind kind) throws IOException, InterruptedException, SQLException {
         final Path program = kind == Kind.POSTGRESQL ? postgres() : Path.of("/usr/sbin/mariadbd");
         assumeTrue(Files.isExecutable(program), kind + " is not installed");
-        final TestDatabase database = new TestDatabase();
+        final TestDatabase database = new TestDatabase(kind);
         try {
             if (isRoot()) {
                 Files.setOwner(
@@ -66,6 +71,58 @@ public final class TestDatabase implements AutoCloseable {
 
     public String url() {
         return url;
+    }
+
+    /** Starts Debian's PgBouncer in transaction mode, and returns the URL that leads through it. */
+    public String startPooler() throws IOException {
+        final Path program = Path.of("/usr/sbin/pgbouncer");
+        assumeTrue(Files.isExecutable(program), "PgBouncer is not installed");
+        final int poolerPort = freePort();
+        final Path settings = Files.writeString(directory.resolve("pooler.ini"), """
+                [databases]
+                app = host=127.0.0.1 port=%s user=app
+                [pgbouncer]
+                listen_addr = 127.0.0.1
+                listen_port = %s
+                unix_socket_dir =
+                auth_type = any
+                pool_mode = transaction
+                ignore_startup_parameters = extra_float_digits
+                """.formatted(port, poolerPort));
+        Files.setOwner(settings, Files.getOwner(directory));
+        pooler = launch(program.toString(), settings.toString());
+        final String pooled = "jdbc:postgresql://127.0.0.1:" + poolerPort + "/app?user=app&prepareThreshold=0";
+        awaitStart(pooler, pooled);
+        return pooled;
+    }
+
+    /** Creates a schema for the user, which MariaDB calls a database. Returns a URL that has it as its default. */
+    public String createSchema(final String name) throws SQLException {
+        if (kind == Kind.POSTGRESQL) {
+            execute("CREATE SCHEMA " + name);
+            return url + "&currentSchema=" + name;
+        }
+        administer("CREATE DATABASE " + name, "GRANT ALL ON " + name + ".* TO app");
+        return url.replace("/app?", "/" + name + "?");
+    }
+
+    /** Creates a role for the user, which has rights on one table only. */
+    public void createRole(final String name, final String schema, final String table) throws SQLException {
+        administer("CREATE ROLE " + name, "GRANT " + name + " TO app");
+        final String grant = "GRANT ALL ON " + schema + "." + table + " TO " + name;
+        if (kind == Kind.POSTGRESQL) {
+            execute(grant, "GRANT USAGE ON SCHEMA " + schema + " TO " + name);
+        } else {
+            administer(grant);
+        }
+    }
+
+    public String sqlToSelectSchema(final String name) {
+        return (kind == Kind.POSTGRESQL ? "SET LOCAL search_path = " : "USE ") + name;
+    }
+
+    public String sqlToSelectRole(final String name) {
+        return (kind == Kind.POSTGRESQL ? "SET LOCAL ROLE " : "SET ROLE ") + name;
     }
 
     /** Returns a data source whose connections come from a function. */
@@ -114,7 +171,9 @@ public final class TestDatabase implements AutoCloseable {
                 "-N");
         server = launch(program.toString(), "-D", "data", "-F", "-h", "127.0.0.1", "-p", "" + port, "-k", "");
         final String address = "jdbc:postgresql://127.0.0.1:" + port;
-        prepare(address + "/postgres?user=admin", "CREATE USER app", "CREATE DATABASE app OWNER app");
+        adminUrl = address + "/postgres?user=admin";
+        awaitStart(server, adminUrl);
+        administer("CREATE USER app", "CREATE DATABASE app OWNER app");
         url = address + "/app?user=app";
     }
 
@@ -139,23 +198,31 @@ public final class TestDatabase implements AutoCloseable {
                 "--character-set-server=utf8mb4",
                 "--innodb-flush-log-at-trx-commit=0");
         final String address = "jdbc:mariadb://127.0.0.1:" + port;
-        prepare(address + "/?user=root", "CREATE DATABASE app", "CREATE USER app", "GRANT ALL ON app.* TO app");
+        adminUrl = address + "/?user=root";
+        awaitStart(server, adminUrl);
+        administer("CREATE DATABASE app", "CREATE USER app", "CREATE ROLE app_owner");
+        // As on PostgreSQL, the user then loses its rights by selecting another role.
+        administer("GRANT ALL ON app.* TO app_owner", "GRANT app_owner TO app", "SET DEFAULT ROLE app_owner FOR app");
         url = address + "/app?user=app";
     }
 
-    private void prepare(final String adminUrl, final String... statements) throws SQLException {
-        url = adminUrl;
+    private void administer(final String... statements) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(adminUrl)) {
+            execute(connection, statements);
+        }
+    }
+
+    private void awaitStart(final Process process, final String address) {
         Await.slowlyUntil(
                 () -> {
-                    try {
-                        return execute("SELECT 1") == 1;
+                    try (Connection connection = DriverManager.getConnection(address)) {
+                        return execute(connection, "SELECT 1") == 1;
                     } catch (final SQLException starting) {
-                        assertTrue(server.isAlive(), Files.readString(directory.resolve("log")));
+                        assertTrue(process.isAlive(), Files.readString(directory.resolve("log")));
                         return false;
                     }
                 },
-                () -> "the database at " + adminUrl);
-        execute(statements);
+                () -> "the database at " + address);
     }
 
     private void run(final String... command) throws IOException, InterruptedException {
@@ -196,6 +263,9 @@ public final class TestDatabase implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        if (pooler != null) {
+            pooler.destroyForcibly().onExit().join();
+        }
         if (server != null && server.isAlive()) {
             try {
                 // Both servers then end without waiting for their clients.

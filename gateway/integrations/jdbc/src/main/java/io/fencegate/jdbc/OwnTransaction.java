@@ -57,6 +57,7 @@ final class OwnTransaction implements AutoCloseable {
 
     private void commit() throws SQLException {
         fence.prepareCommit();
+        table.allowEnd();
         connection.commit();
         fence.exit(true);
     }

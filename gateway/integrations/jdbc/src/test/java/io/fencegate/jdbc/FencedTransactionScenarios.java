@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.jdbc.internal.FenceTable;
-import io.fencegate.jdbc.internal.GuardedConnection;
 import io.fencegate.jdbc.internal.TransactionFence;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testsupport.Await;
@@ -35,6 +35,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
+import javax.sql.XAConnection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.xa.PGXADataSource;
 
 /** Fenced transactions on real servers. A stale holder has not noticed the end of its lease. */
 @Tag("system")
@@ -143,7 +145,7 @@ abstract class FencedTransactionScenarios {
             execute(connection, "UPDATE " + name + " SET n = 10");
             final Future<Long> waiting =
                     threads.submit(() -> increment(pausing(level, steps, () -> null), takeOver(name)));
-            Await.until(() -> steps.get() < -6);
+            Await.until(() -> steps.get() < -8);
             return waiting;
         });
         assertEquals(11, successor.get());
@@ -286,7 +288,7 @@ abstract class FencedTransactionScenarios {
     }
 
     @Test
-    void theDriversClassIsAvailableWhereTheSessionHoldsTheNamedLock() throws Exception {
+    void theDriversClassIsAvailable() throws Exception {
         final HeldLock held = acquire(oldGate, newCounter());
         try (Connection driver = DriverManager.getConnection(database.url())) {
             final Class<?> type = driver.getClass();
@@ -294,20 +296,88 @@ abstract class FencedTransactionScenarios {
                 assertTrue(connection.isWrapperFor(type));
                 assertEquals(type, connection.unwrap(type).getClass());
             });
-
-            driver.setAutoCommit(false);
-            final FenceTable underJta = FenceTable.of(driver, false);
-            final TransactionFence fence = new TransactionFence(underJta, held);
-            fence.enter();
-            final Connection guarded = new GuardedConnection(underJta).proxy();
-            if (kind == TestDatabase.Kind.POSTGRESQL) {
-                assertFalse(guarded.isWrapperFor(type));
-                assertThrows(SQLException.class, () -> guarded.unwrap(type));
-            } else {
-                assertEquals(driver, guarded.unwrap(type));
-            }
-            fence.exit(false);
         }
+    }
+
+    @Test
+    void underJtaOnlyTheManagerEndsTheTransaction() throws Exception {
+        assumeTrue(kind == TestDatabase.Kind.POSTGRESQL, "MariaDB's named locks always belong to the session");
+        final PGXADataSource source = new PGXADataSource();
+        source.setUrl(database.url());
+        final XAConnection pooled = source.getXAConnection();
+        try (Connection connection = pooled.getConnection();
+                Statement earlier = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            final TransactionFence fence =
+                    new TransactionFence(FenceTable.of(connection, false), acquire(oldGate, newCounter()));
+            fence.enter();
+            assertThrows(SQLException.class, () -> earlier.execute("SELECT 1; ROLLBACK"));
+            earlier.addBatch("ROLLBACK");
+            assertThrows(SQLException.class, earlier::executeBatch);
+            assertThrows(SQLException.class, fence::prepareCommit);
+            // The manager's timeout.
+            threads.submit(() -> earlier.execute("ROLLBACK")).get();
+            fence.exit(false);
+            assertEquals(1, execute(connection, "ROLLBACK", "SELECT 1"));
+        } finally {
+            pooled.close();
+        }
+    }
+
+    @Test
+    void immediateConstraintsNeitherFailTheWorkNorLetItCommit() throws Exception {
+        assumeTrue(kind == TestDatabase.Kind.POSTGRESQL, "MariaDB defers no constraints");
+        final HeldLock held = acquire(oldGate, newCounter());
+        final String sql = "SET CONSTRAINTS ALL IMMEDIATE; UPDATE " + held.name() + " SET n = n + 1";
+        FencedTransactions.run(plain(SERIALIZABLE), held, connection -> execute(connection, sql));
+
+        final Connection unguarded = plain(SERIALIZABLE).getConnection();
+        final DataSource source = TestDatabase.dataSource(() -> unguarded);
+        final SQLException refusal = assertThrows(
+                SQLException.class,
+                () -> FencedTransactions.run(source, held, guarded -> execute(unguarded, sql, "COMMIT")));
+        assertTrue(refusal.getMessage().contains("must not commit"), refusal::getMessage);
+        assertEquals(2, increment(plain(SERIALIZABLE), held));
+    }
+
+    @Test
+    void aSchemaOrRoleThatStaysOnAPooledConnectionDoesNotSplitTheFence() throws Exception {
+        database.createSchema("north");
+        database.execute("CREATE TABLE north.orders (n int)");
+        database.createRole("clerk", "north", "orders");
+        for (final String choice : List.of(database.sqlToSelectSchema("north"), database.sqlToSelectRole("clerk"))) {
+            final String forSession = choice.replace("LOCAL ", "");
+            try (Connection pooled = DriverManager.getConnection(database.url())) {
+                final DataSource pool =
+                        TestDatabase.dataSource(() -> intercepted(pooled, method -> !"close".equals(method)));
+                final HeldLock old = acquire(oldGate, newCounter());
+                FencedTransactions.run(pool, old, connection -> execute(connection, forSession));
+                final HeldLock held = takeOver(old.name());
+                increment(plain(SERIALIZABLE), held);
+
+                final FencedTransactions.Work order =
+                        connection -> execute(connection, "INSERT INTO north.orders VALUES (1)");
+                assertThrows(LockLostException.class, () -> FencedTransactions.run(pool, old, order));
+                FencedTransactions.run(pool, held, order);
+            }
+        }
+        assertEquals(2, database.execute("SELECT count(*) FROM north.orders"));
+    }
+
+    @Test
+    void workThatSelectsASchemaWithFencesOfItsOwnIsRefused() throws Exception {
+        final String url = database.createSchema("south");
+        database.execute("CREATE TABLE south.orders (n int)");
+        final HeldLock old = acquire(oldGate, newCounter());
+        FencedTransactions.run(
+                TestDatabase.dataSource(() -> DriverManager.getConnection(url)), takeOver(old.name()), none -> {});
+
+        final FencedTransactions.Work order =
+                connection -> execute(connection, database.sqlToSelectSchema("south"), "INSERT INTO orders VALUES (1)");
+        final SQLException refusal =
+                assertThrows(SQLException.class, () -> FencedTransactions.run(plain(SERIALIZABLE), old, order));
+        assertTrue(refusal.getMessage().contains("Select the schema before"), refusal::getMessage);
+        assertEquals(0, database.execute("SELECT count(*) FROM south.orders"));
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -42,9 +43,10 @@ class ReleasedTableTest {
     @AutoClose
     private ReleasedClasses classes;
 
-    private final DataSource source = TestDatabase.dataSource(() -> DriverManager.getConnection(database.url()));
+    private final DataSource source = TestDatabase.dataSource(this::connect);
     private final Release current = FencedTransactions::run;
     private Release released;
+    private String tenant;
     private FencegateConnection staleGate;
     private FencegateConnection successorGate;
 
@@ -62,6 +64,11 @@ class ReleasedTableTest {
         assertFences(current, released, "invoices");
 
         assertEquals(4, database.execute("SELECT n FROM counter"));
+
+        selectNewTenant("north");
+        assertFences(released, current, "north");
+        selectNewTenant("south");
+        assertFences(current, released, "south");
     }
 
     /** That needs the same named locks in both releases. */
@@ -88,6 +95,20 @@ class ReleasedTableTest {
                 .getMethod("run", DataSource.class, HeldLock.class, Work.class);
         released = MethodHandleProxies.asInterfaceInstance(
                 Release.class, MethodHandles.publicLookup().unreflect(run));
+    }
+
+    private void selectNewTenant(final String name) throws SQLException {
+        database.createSchema(name);
+        database.execute("CREATE TABLE " + name + ".counter (n bigint)");
+        tenant = name;
+    }
+
+    private Connection connect() throws SQLException {
+        final Connection connection = DriverManager.getConnection(database.url());
+        if (tenant != null) {
+            execute(connection, database.sqlToSelectSchema(tenant).replace("LOCAL ", ""));
+        }
+        return connection;
     }
 
     private void assertFences(final Release raiser, final Release other, final String name) throws SQLException {

@@ -31,13 +31,14 @@ final class BoundConnectionGuard implements TransactionSynchronization {
     }
 
     /** Guards the data source's bound connection, which is that of the table. */
-    static void install(final DataSource dataSource, final FenceTable table) {
+    static GuardedConnection install(final DataSource dataSource, final FenceTable table) {
         final ConnectionHolder holder = (ConnectionHolder) TransactionSynchronizationManager.getResource(dataSource);
         final GuardedConnection guarded = new GuardedConnection(table);
         EnclosingTransaction.register(dataSource, new BoundConnectionGuard(holder, guarded));
         // Under JTA, Spring replaces a connection that is not in use when it suspends the transaction.
         holder.requested();
         ReflectionUtils.invokeMethod(SET_CONNECTION, holder, guarded.proxy());
+        return guarded;
     }
 
     /** Under JTA, a later callback closes the holder's connection. */

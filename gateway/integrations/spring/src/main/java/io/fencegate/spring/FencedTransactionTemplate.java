@@ -45,17 +45,18 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
         EnclosingTransaction.track(dataSource, transactionManager);
     }
 
-    /** Creates the table of fences if it is missing, which cannot be done inside a transaction. */
+    /** Creates the table of fences if it is missing, which inside a transaction takes a second connection. */
     @Override
     public void afterSingletonsInstantiated() {
         try (Connection connection = dataSource.getConnection()) {
-            final boolean wasAutoCommit = connection.getAutoCommit();
-            connection.setAutoCommit(true);
-            FenceTable.of(connection).tokenOrCreate("");
-            connection.setAutoCommit(wasAutoCommit);
+            FenceTable.of(connection).create();
         } catch (final SQLException failure) {
             System.getLogger("io.fencegate.spring")
                     .log(System.Logger.Level.WARNING, "Could not prepare fenced transactions: " + failure.getMessage());
+        } catch (final RuntimeException noTarget) {
+            // A routing data source has no tenant yet.
+            System.getLogger("io.fencegate.spring")
+                    .log(System.Logger.Level.INFO, "The table of fences will be created on first use: " + noTarget);
         }
     }
 
@@ -126,9 +127,10 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
             final Connection target = GuardedConnection.targetOf(connection);
             final FenceTable table = FenceTable.of(target, isLocal);
             final TransactionFence fence = JoinedFence.enter(dataSource, table, held);
-            if (target == connection) {
-                BoundConnectionGuard.install(dataSource, table);
-            }
+            final GuardedConnection guard = target == connection
+                    ? BoundConnectionGuard.install(dataSource, table)
+                    : GuardedConnection.of(connection);
+            guard.keepAcrossSavepoints(fence);
             return fence;
         } catch (final SQLException failure) {
             throw JoinedFence.translate(failure);

@@ -46,6 +46,7 @@ final class JoinedFence implements TransactionSynchronization {
                 earlier.fence.giveWay();
             }
         }
+        table.createThrough(dataSource);
         final TransactionFence fence = new TransactionFence(table, held);
         EnclosingTransaction.register(dataSource, new Exit(fence));
         EnclosingTransaction.register(dataSource, new JoinedFence(dataSource, held.name(), fence));

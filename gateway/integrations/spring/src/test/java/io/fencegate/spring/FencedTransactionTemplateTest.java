@@ -106,8 +106,11 @@ class FencedTransactionTemplateTest {
                     () -> theCommitOfAnotherManagerDoesNotCommitTheWork(database),
                     () -> theLeaseOutlastsTheTransactionOfAnotherManager(database),
                     this::anInnerTransactionOfTheSameManagerHasItsOwnFence);
+            final TransactionManagerScenarios managers = new TransactionManagerScenarios(database, this::takeOver);
+            assertAll(managers::runDirectly, managers::eachTargetOfARoutingDataSourceGetsItsTableOnFirstUse);
             if (kind == TestDatabase.Kind.POSTGRESQL) {
                 noLockOutlastsTheCommit(source);
+                managers.runBehindAPooler(database.startPooler());
             }
         }
     }

@@ -1,23 +1,27 @@
 package io.fencegate.jdbc.internal;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.Set;
+import javax.sql.DataSource;
 
 /** The statements on {@code fencegate_fences} and on the database's named locks, for one connection. */
 public abstract class FenceTable {
     static final String SERIALIZATION_FAILURE = "40001";
 
-    private static final int MARIADB_RECORD_CHANGED = 1020;
-    private static final Set<String> MISSING_TABLE = Set.of("42P01", "42S02");
+    /** A row or the table itself is newer than the snapshot. */
+    private static final Set<Integer> MARIADB_SNAPSHOT_ERRORS = Set.of(1020, 1412);
 
     final Connection connection;
+    final TableLocator locator;
 
-    FenceTable(final Connection connection) {
-        this.connection = connection;
+    private final String missingTableState;
+
+    FenceTable(final TableLocator locator, final String missingTableState) {
+        this.locator = locator;
+        this.missingTableState = missingTableState;
+        connection = locator.connection;
     }
 
     public static FenceTable of(final Connection connection) throws SQLException {
@@ -41,7 +45,8 @@ public abstract class FenceTable {
 
     /** Returns whether a new transaction may succeed where this one has failed. */
     public static boolean isSerializationFailure(final SQLException failure) {
-        return SERIALIZATION_FAILURE.equals(failure.getSQLState()) || failure.getErrorCode() == MARIADB_RECORD_CHANGED;
+        return SERIALIZATION_FAILURE.equals(failure.getSQLState())
+                || MARIADB_SNAPSHOT_ERRORS.contains(failure.getErrorCode());
     }
 
     /** Returns whether the connection's transaction has work that a commit would store. */
@@ -53,16 +58,19 @@ public abstract class FenceTable {
     /** Throws if the work's SQL could commit without the named locks. {@code sql} is empty for a batch of any SQL. */
     abstract void beforeExecution(String sql) throws SQLException;
 
-    /** Returns whether the resource's named lock outlasts a transaction that the work ends. */
-    abstract boolean hasSessionLock();
-
     abstract String definition();
 
     /** Takes a named lock without waiting. It lasts at least until the transaction ends. */
     abstract boolean tryLock(long key) throws SQLException;
 
-    /** Makes a named lock that is taken outlast any commit or rollback, if the session does. */
+    /** Makes a named lock that is taken outlast any commit or rollback, or else refuses those until {@link #allowEnd}. */
     abstract void keepLock(long key) throws SQLException;
+
+    /** Throws if the work has ignored such a refusal. */
+    void checkNoEndRefused() throws SQLException {}
+
+    /** Lets the transaction's owner end it. */
+    public void allowEnd() {}
 
     /** Undoes {@link #keepLock} inside the transaction that took the lock, unless that has failed. */
     abstract void stopKeepingLock() throws SQLException;
@@ -91,52 +99,72 @@ public abstract class FenceTable {
 
     /** Returns a resource's token, or 0. It creates a missing table, so it needs auto-commit. */
     public final long tokenOrCreate(final String resource) throws SQLException {
-        try {
-            return token(resource);
-        } catch (final SQLException failure) {
-            if (!MISSING_TABLE.contains(String.valueOf(failure.getSQLState()))) {
-                throw failure;
-            }
-        }
         SQLException refusal = null;
         try {
-            number(definition());
+            locator.createIfMissing(definition());
         } catch (final SQLException deniedOrConcurrent) {
             refusal = deniedOrConcurrent;
         }
+        require(refusal);
+        return locator.withRights(() -> token(resource));
+    }
+
+    /** Creates a missing table. The connection must not be in a transaction. */
+    public final void create() throws SQLException {
+        final boolean wasAutoCommit = connection.getAutoCommit();
+        connection.setAutoCommit(true);
         try {
-            return token(resource);
-        } catch (final SQLException failure) {
-            throw explained(failure, refusal);
+            tokenOrCreate("");
+        } finally {
+            connection.setAutoCommit(wasAutoCommit);
         }
     }
 
-    /** Adds the remedy to a failure that is due to the missing table. */
-    final SQLException explained(final SQLException failure, final SQLException cause) {
-        return MISSING_TABLE.contains(String.valueOf(failure.getSQLState()))
-                ? new SQLException(
-                        "The table of fences is missing, and could not be created. Run: " + definition(),
-                        failure.getSQLState(),
-                        cause == null ? failure : cause)
-                : failure;
+    /** Creates a missing table on a second connection, because this one is in a transaction. */
+    public final void createThrough(final DataSource dataSource) throws SQLException {
+        if (locator.locate()) {
+            return;
+        }
+        SQLException refusal = null;
+        try (Connection second = dataSource.getConnection()) {
+            final FenceTable other = of(second);
+            // Some data sources return the connection of the current transaction.
+            if (other.locator.sessionId() != locator.sessionId()) {
+                other.create();
+            }
+        } catch (final SQLException failure) {
+            refusal = failure;
+        }
+        locator.refreshCatalog();
+        require(refusal);
+    }
+
+    /** Locates the table, or throws. {@code refusal} is the failure to create it, or null. */
+    final void require(final SQLException refusal) throws SQLException {
+        if (!locator.locate()) {
+            throw new SQLException(
+                    "The table of fences is missing in the selected schema (" + locator.scope.schema() + ") and in the"
+                            + " login's default schema, and could not be created. If it is elsewhere, name that schema"
+                            + " in the JDBC URL. Otherwise run: " + definition(),
+                    missingTableState,
+                    refusal);
+        }
+    }
+
+    final String name() {
+        return locator.location().name();
+    }
+
+    final Object lockSpace() {
+        return locator.location().lockSpace();
     }
 
     final long token(final String resource) throws SQLException {
-        return number("SELECT token FROM fencegate_fences WHERE resource = ?", resource);
+        return number("SELECT token FROM " + name() + " WHERE resource = ?", resource);
     }
 
     /** Runs a statement, and returns the first value of its result, or 0. */
     final long number(final String sql, final Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setObject(i + 1, parameters[i]);
-            }
-            if (!statement.execute()) {
-                return 0;
-            }
-            try (ResultSet rows = statement.getResultSet()) {
-                return rows.next() ? rows.getLong(1) : 0;
-            }
-        }
+        return Sql.number(connection, sql, parameters);
     }
 }

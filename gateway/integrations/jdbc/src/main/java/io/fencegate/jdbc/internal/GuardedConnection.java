@@ -9,9 +9,14 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.sql.Wrapper;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +24,9 @@ import java.util.stream.Stream;
  * sets and metadata, and the interfaces that they unwrap to. Each has all interfaces of the object that it guards.
  */
 public final class GuardedConnection {
+    /** An XA pool discards a connection after an error without a state. */
+    private static final String INVALID_TRANSACTION_TERMINATION = "2D000";
+
     private static final ClassValue<Class<?>[]> INTERFACES = new ClassValue<>() {
         @Override
         protected Class<?>[] computeValue(final Class<?> type) {
@@ -32,6 +40,10 @@ public final class GuardedConnection {
 
     private final FenceTable table;
     private final Connection guarded;
+    private final List<TransactionFence> fences = new ArrayList<>();
+
+    /** How many of the fences are older than each savepoint. A savepoint from before this guard is not listed. */
+    private final Map<Savepoint, Integer> fencesBefore = new WeakHashMap<>();
 
     private volatile String commandRefused;
 
@@ -43,10 +55,23 @@ public final class GuardedConnection {
 
     /** Returns the connection that a proxy guards, or the argument if it is no such proxy. */
     public static Connection targetOf(final Connection connection) {
+        final GuardedConnection guard = of(connection);
+        return guard == null ? connection : guard.table.connection;
+    }
+
+    /** Returns the guard of a proxy, or null if the argument is no such proxy. */
+    public static GuardedConnection of(final Connection connection) {
         return Proxy.isProxyClass(connection.getClass())
                         && Proxy.getInvocationHandler(connection) instanceof Guard guard
-                ? (Connection) guard.target
-                : connection;
+                ? guard.owner()
+                : null;
+    }
+
+    /** Enters a fence again after each rollback to a savepoint from before it. A second call does nothing. */
+    public void keepAcrossSavepoints(final TransactionFence fence) {
+        if (!fences.contains(fence)) {
+            fences.add(fence);
+        }
     }
 
     public Connection proxy() {
@@ -68,14 +93,15 @@ public final class GuardedConnection {
         }
     }
 
-    /** No proxy can stand in for a class, so only the session's named lock fences its SQL after a rollback. */
-    private Object unwrapToClass(final Wrapper wrapper, final Class<?> type) throws SQLException {
-        if (!table.hasSessionLock()) {
-            throw new SQLException("Behind a pooler or under JTA, the work of a fenced transaction must not unwrap to a"
-                    + " class, whose SQL cannot be fenced: class=" + type.getName()
-                    + ". Use an interface, such as PGConnection.");
+    private void trackSavepoints(final String name, final Object argument, final Object result) throws SQLException {
+        if (result instanceof Savepoint savepoint) {
+            fencesBefore.put(savepoint, fences.size());
+        } else if ("rollback".equals(name) && argument instanceof Savepoint savepoint) {
+            for (final TransactionFence undone :
+                    fences.subList(fencesBefore.getOrDefault(savepoint, 0), fences.size())) {
+                undone.reenter();
+            }
         }
-        return wrapper.unwrap(type);
     }
 
     private static void checkConnectionCall(final String name, final Object argument) throws SQLException {
@@ -86,9 +112,10 @@ public final class GuardedConnection {
         }
     }
 
-    private static SQLException refusal(final String action) {
+    static SQLException refusal(final String action) {
         return new SQLException(
-                "The work of a fenced transaction must not " + action + ". Return to commit, or throw to roll back.");
+                "The work of a fenced transaction must not " + action + ". Return to commit, or throw to roll back.",
+                INVALID_TRANSACTION_TERMINATION);
     }
 
     private static Stream<Class<?>> supertypesOf(final Class<?> type) {
@@ -112,6 +139,10 @@ public final class GuardedConnection {
             proxy = Proxy.newProxyInstance(target.getClass().getClassLoader(), INTERFACES.get(target.getClass()), this);
         }
 
+        GuardedConnection owner() {
+            return GuardedConnection.this;
+        }
+
         @Override
         public Object invoke(final Object self, final Method method, final Object[] arguments) throws Throwable {
             final String name = method.getName();
@@ -120,13 +151,9 @@ public final class GuardedConnection {
                 // Spring closes a connection that was borrowed before the fence, unless it equals the bound one.
                 return proxy == first || target.equals(first);
             }
-            if (first instanceof Class<?> type && !type.isInterface() && target instanceof Wrapper wrapper) {
-                if ("isWrapperFor".equals(name)) {
-                    return table.hasSessionLock() && wrapper.isWrapperFor(type);
-                }
-                if ("unwrap".equals(name)) {
-                    return unwrapToClass(wrapper, type);
-                }
+            if ("unwrap".equals(name) && first instanceof Class<?> type && !type.isInterface()) {
+                // No proxy can stand in for a class. FenceTable.keepLock covers its SQL.
+                return ((Wrapper) target).unwrap(type);
             }
             if (target instanceof Connection) {
                 checkConnectionCall(name, first);
@@ -145,7 +172,9 @@ public final class GuardedConnection {
                 table.beforeExecution(sql);
             }
             try {
-                return guard(method.invoke(target, arguments), method.getReturnType(), sql);
+                final Object result = method.invoke(target, arguments);
+                trackSavepoints(name, first, result);
+                return guard(result, method.getReturnType(), sql);
             } catch (final InvocationTargetException failure) {
                 throw failure.getCause();
             }

@@ -13,11 +13,10 @@ import java.util.regex.Pattern;
  */
 final class MariaDbTable extends FenceTable {
     /** All databases of a server share the names of locks. */
-    private static final String KEY = "CONCAT('fencegate.', MD5(DATABASE()), '.', ?)";
+    private static final String KEY = "CONCAT('fencegate.', MD5(CONVERT(? USING utf8mb4)), '.', ?)";
 
-    private static final String IS_OWNER =
-            "SELECT IS_USED_LOCK(" + KEY.replace("DATABASE()", "?") + ") = CONNECTION_ID()";
-    private static final String NONCE = "SELECT nonce FROM fencegate_fences WHERE resource = ?";
+    private static final String IS_OWNER = "SELECT IS_USED_LOCK(" + KEY + ") = CONNECTION_ID()";
+    private static final String MISSING_TABLE = "42S02";
     private static final int NO_SUCH_THREAD = 1094;
     private static final Pattern RELEASE_ALL = Pattern.compile("(?i)\\bRELEASE_ALL_LOCKS\\s*\\(");
 
@@ -28,11 +27,8 @@ final class MariaDbTable extends FenceTable {
     private final Deque<Long> keysLocked = new ArrayDeque<>();
     private long nonceFound;
 
-    /** That of the locks, because the work may select another one for a while. */
-    private String database;
-
     MariaDbTable(final Connection connection) {
-        super(connection);
+        super(new MariaDbLocator(connection), MISSING_TABLE);
     }
 
     @Override
@@ -51,15 +47,10 @@ final class MariaDbTable extends FenceTable {
         if (keysLocked.isEmpty() || PLAIN.matcher(sql).matches() && !connection.getAutoCommit()) {
             return;
         }
-        if (number(IS_OWNER, database, keysLocked.peek()) == 0) {
+        if (number(IS_OWNER, lockSpace(), keysLocked.peek()) == 0) {
             throw new SQLException("The work of a fenced transaction has freed the session's named locks, so it must"
                     + " not commit. Use RELEASE_LOCK for its own locks, instead of RELEASE_ALL_LOCKS.");
         }
-    }
-
-    @Override
-    boolean hasSessionLock() {
-        return !keysLocked.isEmpty();
     }
 
     /** A collation would make different names equal. */
@@ -71,7 +62,7 @@ final class MariaDbTable extends FenceTable {
 
     @Override
     boolean tryLock(final long key) throws SQLException {
-        final boolean isLocked = number("SELECT GET_LOCK(" + KEY + ", 0)", key) != 0;
+        final boolean isLocked = number("SELECT GET_LOCK(" + KEY + ", 0)", lockSpace(), key) != 0;
         if (isLocked) {
             keysLocked.push(key);
         }
@@ -79,11 +70,7 @@ final class MariaDbTable extends FenceTable {
     }
 
     @Override
-    void keepLock(final long key) throws SQLException {
-        // A driver reports the database as either of them.
-        final String schema = connection.getSchema();
-        database = schema == null ? connection.getCatalog() : schema;
-    }
+    void keepLock(final long key) {}
 
     @Override
     void stopKeepingLock() {}
@@ -91,13 +78,13 @@ final class MariaDbTable extends FenceTable {
     @Override
     void unlockAll() throws SQLException {
         while (!keysLocked.isEmpty()) {
-            number("SELECT RELEASE_LOCK(" + KEY + ")", keysLocked.pop());
+            number("SELECT RELEASE_LOCK(" + KEY + ")", lockSpace(), keysLocked.pop());
         }
     }
 
     @Override
     void terminateOwner(final long key) throws SQLException {
-        final long owner = number("SELECT IS_USED_LOCK(" + KEY + ")", key);
+        final long owner = number("SELECT IS_USED_LOCK(" + KEY + ")", lockSpace(), key);
         try {
             if (owner != 0) {
                 number("KILL CONNECTION " + owner);
@@ -112,10 +99,10 @@ final class MariaDbTable extends FenceTable {
     @Override
     long lockRow(final String resource) throws SQLException {
         // A locking read of a missing row would lock a gap, and two names could then deadlock.
-        number("INSERT INTO fencegate_fences VALUES (?, 0, 0) ON DUPLICATE KEY UPDATE token = token", resource);
+        number("INSERT INTO " + name() + " VALUES (?, 0, 0) ON DUPLICATE KEY UPDATE token = token", resource);
         // A lock is on the newest version of a row, whatever the snapshot has.
-        nonceFound = number(NONCE + " FOR UPDATE", resource);
-        if (nonceFound != number(NONCE, resource)) {
+        nonceFound = number(nonceQuery() + " FOR UPDATE", resource);
+        if (nonceFound != number(nonceQuery(), resource)) {
             throw new SQLTransactionRollbackException(
                     "This transaction has begun to read before an earlier one under the lock committed: resource="
                             + resource + ". Retry it, or acquire the lock before the transaction begins.",
@@ -139,12 +126,16 @@ final class MariaDbTable extends FenceTable {
     /** The named locks outlast a commit, so a successor still terminates the session before it begins. */
     @Override
     void update(final String resource, final long token, final long nonce) throws SQLException {
-        number("UPDATE fencegate_fences SET token = ?, nonce = ? WHERE resource = ?", token, nonce, resource);
+        number("UPDATE " + name() + " SET token = ?, nonce = ? WHERE resource = ?", token, nonce, resource);
     }
 
     @Override
     boolean allowCommit(final String resource, final long nonce) throws SQLException {
-        number("UPDATE fencegate_fences SET nonce = nonce + 1 WHERE resource = ? AND nonce = ?", resource, nonce);
-        return number(NONCE + " FOR UPDATE", resource) == nonce + 1;
+        number("UPDATE " + name() + " SET nonce = nonce + 1 WHERE resource = ? AND nonce = ?", resource, nonce);
+        return number(nonceQuery() + " FOR UPDATE", resource) == nonce + 1;
+    }
+
+    private String nonceQuery() {
+        return "SELECT nonce FROM " + name() + " WHERE resource = ?";
     }
 }

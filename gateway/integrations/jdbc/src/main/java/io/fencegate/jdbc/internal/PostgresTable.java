@@ -5,25 +5,33 @@ import java.sql.SQLException;
 
 /**
  * PostgreSQL. Its advisory locks end with the transaction, unless they are taken for the session too. That is left out
- * behind a pooler, which may give the session to another client before the lock is freed.
+ * behind a pooler, which may give the session to another client before the lock is freed, and under JTA. A
+ * {@link PostgresDriverGuard} then keeps the work from ending the transaction.
  */
 final class PostgresTable extends FenceTable {
-    /** The tables of different schemas have different locks. */
-    private static final String KEY = "(? # 'fencegate_fences'::regclass::oid::bigint)";
+    /**
+     * A commit runs the query of such a cursor, which fails. A deferred constraint would also fail at the work's
+     * {@code SET CONSTRAINTS}. The fences of one transaction share the cursor.
+     */
+    private static final String BLOCK_COMMIT = "DECLARE fencegate_unfinished NO SCROLL CURSOR WITH HOLD FOR"
+            + " SELECT concat('the work of a fenced transaction must not commit')::int";
 
-    /** A query or an update would take predicate locks, and serializable transactions of other names would fail. */
-    private static final String UPSERT =
-            "INSERT INTO fencegate_fences VALUES (?, 0, 0) ON CONFLICT (resource) DO UPDATE SET ";
-
+    private static final String IS_COMMIT_BLOCKED =
+            "(SELECT count(*) FROM pg_cursors WHERE name = 'fencegate_unfinished')";
+    private static final String MISSING_TABLE = "42P01";
     private static final String IN_FAILED_TRANSACTION = "25P02";
 
     private final boolean outlastsTransaction;
 
-    /** The session's lock, or null. It is resolved once, because the work may change the search path. */
+    /** The session's lock, or null. */
     private Long keyKept;
 
+    private PostgresDriverGuard driverGuard;
+
+    private record Found(long nonce, boolean isCommitBlocked) {}
+
     PostgresTable(final Connection connection, final boolean outlastsTransaction) {
-        super(connection);
+        super(new PostgresLocator(connection), MISSING_TABLE);
         this.outlastsTransaction = outlastsTransaction;
     }
 
@@ -37,15 +45,11 @@ final class PostgresTable extends FenceTable {
     void beforeExecution(final String sql) {}
 
     @Override
-    boolean hasSessionLock() {
-        return keyKept != null;
-    }
-
-    @Override
     public boolean isInTransaction() throws SQLException {
         return number("SELECT (pg_current_xact_id_if_assigned() IS NOT NULL)::int") != 0;
     }
 
+    /** Earlier releases block a commit through the column {@code pending}. */
     @Override
     String definition() {
         return "CREATE TABLE IF NOT EXISTS fencegate_fences"
@@ -55,27 +59,38 @@ final class PostgresTable extends FenceTable {
 
     @Override
     boolean tryLock(final long key) throws SQLException {
-        return number("SELECT pg_try_advisory_xact_lock(" + KEY + ")::int", key) != 0;
+        return number("SELECT pg_try_advisory_xact_lock(?)::int", advisoryKey(key)) != 0;
     }
 
     @Override
     void keepLock(final long key) throws SQLException {
-        if (outlastsTransaction) {
-            final long resolved = number(
-                    "SELECT k, pg_advisory_lock(k) FROM (SELECT " + KEY + " AS k) AS resolved"
-                            + " WHERE pg_backend_pid() = coalesce(?::int, pg_backend_pid())",
-                    key,
-                    processIdAtLogin());
-            keyKept = resolved == 0 ? null : resolved;
+        final String lockIfDirect =
+                "SELECT 1, pg_advisory_lock(?) WHERE pg_backend_pid() = coalesce(?::int, pg_backend_pid())";
+        if (outlastsTransaction && number(lockIfDirect, advisoryKey(key), processIdAtLogin()) != 0) {
+            keyKept = advisoryKey(key);
+        } else {
+            driverGuard = PostgresDriverGuard.acquire(connection);
+        }
+    }
+
+    @Override
+    void checkNoEndRefused() throws SQLException {
+        if (driverGuard != null) {
+            driverGuard.checkNoSqlRefused();
+        }
+    }
+
+    @Override
+    public void allowEnd() {
+        if (driverGuard != null) {
+            driverGuard.release();
         }
     }
 
     /** A pooler reports an id of its own. Returns null if the driver does not show it. */
     private Object processIdAtLogin() {
         try {
-            final ClassLoader loader =
-                    connection.unwrap(Connection.class).getClass().getClassLoader();
-            final Class<?> type = Class.forName("org.postgresql.PGConnection", false, loader);
+            final Class<?> type = PostgresDriverGuard.driverClass(connection, "PGConnection");
             return type.getMethod("getBackendPID").invoke(connection.unwrap(type));
         } catch (final ReflectiveOperationException | SQLException otherDriver) {
             return null;
@@ -115,28 +130,49 @@ final class PostgresTable extends FenceTable {
         number(
                 "SELECT pg_terminate_backend(pid)::int FROM pg_locks WHERE locktype = 'advisory' AND granted"
                         + " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
-                        + " AND objsubid = 1 AND ((classid::bigint << 32) | objid::bigint) = " + KEY,
-                key);
+                        + " AND objsubid = 1 AND ((classid::bigint << 32) | objid::bigint) = ?",
+                advisoryKey(key));
     }
 
     @Override
     long lockRow(final String resource) throws SQLException {
-        return number(UPSERT + "pending = NULL RETURNING token", resource);
+        return number(upsert("pending = NULL RETURNING token"), resource);
     }
 
     /** Unfinished work cannot commit its nonce. */
     @Override
     void checkLastWorkFinished(final String resource) {}
 
-    /** No resource has a line break in its name, so the deferred foreign key is violated. */
     @Override
     void update(final String resource, final long token, final long nonce) throws SQLException {
-        final String pending = "the work of a fenced transaction must not commit\n";
-        number(UPSERT + "token = ?, nonce = ?, pending = ?", resource, token, nonce, pending);
+        if (number(upsert("token = ?, nonce = ? RETURNING " + IS_COMMIT_BLOCKED), resource, token, nonce) == 0) {
+            number(BLOCK_COMMIT);
+        }
     }
 
     @Override
     boolean allowCommit(final String resource, final long nonce) throws SQLException {
-        return number(UPSERT + "pending = NULL RETURNING nonce", resource) == nonce;
+        final Found found = Sql.firstRow(
+                connection,
+                upsert("pending = NULL RETURNING nonce, " + IS_COMMIT_BLOCKED),
+                row -> new Found(row.getLong(1), row.getLong(2) != 0),
+                resource);
+        if (found.nonce() != nonce) {
+            return false;
+        }
+        if (found.isCommitBlocked()) {
+            number("CLOSE fencegate_unfinished");
+        }
+        return true;
+    }
+
+    /** The tables of different schemas have different locks. */
+    private long advisoryKey(final long key) {
+        return key ^ (Long) lockSpace();
+    }
+
+    /** A query or an update would take predicate locks, and serializable transactions of other names would fail. */
+    private String upsert(final String change) {
+        return "INSERT INTO " + name() + " VALUES (?, 0, 0) ON CONFLICT (resource) DO UPDATE SET " + change;
     }
 }

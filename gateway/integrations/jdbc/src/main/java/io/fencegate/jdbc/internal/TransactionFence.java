@@ -83,7 +83,8 @@ public final class TransactionFence {
             throw new IllegalStateException(
                     "This thread is already in another transaction under the lock: resource=" + name);
         }
-        try {
+        table.require(null);
+        return table.locator.withRights(() -> {
             lockNames();
             final long tokenStored = table.lockRow(name);
             refuseIfStale(held, tokenStored);
@@ -92,9 +93,24 @@ public final class TransactionFence {
             table.keepLock(keyOf(name));
             updateRow();
             return tokenStored < token;
-        } catch (final SQLException failure) {
-            throw table.explained(failure, null);
+        });
+    }
+
+    /** Follows a rollback to a savepoint from before {@link #enter}. If a newer holder has begun, the commit fails. */
+    void reenter() throws SQLException {
+        if (state != State.WORKING) {
+            return;
         }
+        state = State.ACCEPTED;
+        table.locator.refreshScope();
+        table.locator.withRights(() -> {
+            // Waiting for this lock could deadlock, because the session may still have that of the resource.
+            table.tryLock(tokenKey());
+            if (!table.tryLock(keyOf(name))) {
+                lockNames();
+            }
+            return updateRowUnlessStale();
+        });
     }
 
     /** Returns whether further work under a hold of the same lock can use this fence. Throws if that hold has ended. */
@@ -108,7 +124,12 @@ public final class TransactionFence {
         if (state == State.PREPARED || state == State.EXITED) {
             return;
         }
-        if (state != State.WORKING || !table.allowCommit(name, nonce)) {
+        if (state == State.WORKING) {
+            table.checkNoEndRefused();
+            table.locator.refreshScope();
+            table.locator.checkSameTable();
+        }
+        if (state != State.WORKING || !table.locator.withRights(() -> table.allowCommit(name, nonce))) {
             throw new SQLException("The fenced transaction ended before its work did: resource=" + name);
         }
         state = State.PREPARED;
@@ -124,6 +145,7 @@ public final class TransactionFence {
      * its pool before {@link #exit}. A failure closes the session, or the commit could silently roll back.
      */
     public void beforeCompletion() {
+        table.allowEnd();
         try {
             if (state == State.PREPARED) {
                 table.stopKeepingLock();
@@ -151,6 +173,7 @@ public final class TransactionFence {
         }
         final boolean isLateWork = hasCommitted && state == State.WORKING && !hasWorkFailed;
         try {
+            table.allowEnd();
             if (!hasCommitted || state != State.PREPARED) {
                 settle(isLateWork);
             }
@@ -181,25 +204,35 @@ public final class TransactionFence {
         } else {
             connection.rollback();
             if (state != State.NEW) {
-                restoreRow();
+                table.locator.refreshScope();
+                table.locator.withRights(this::restoreRow);
             }
         }
         connection.commit();
         connection.setAutoCommit(wasAutoCommit);
     }
 
-    /** Stores the token again, which is safe without a lease. The new nonce stands for what the work has committed. */
-    private void restoreRow() throws SQLException {
+    /**
+     * Stores the token again, which is safe without a lease. The new nonce stands for what the work has committed.
+     *
+     * @return false if another transaction has made that unnecessary
+     */
+    private boolean restoreRow() throws SQLException {
         if (!table.tryLock(keyOf(name))) {
             if (table.token(name) >= token) {
-                return;
+                return false;
             }
             lockNames();
         }
-        if (table.lockRow(name) <= token) {
+        return updateRowUnlessStale() && table.allowCommit(name, nonce);
+    }
+
+    private boolean updateRowUnlessStale() throws SQLException {
+        final boolean isCurrent = table.lockRow(name) <= token;
+        if (isCurrent) {
             updateRow();
-            prepareCommit();
         }
+        return isCurrent;
     }
 
     private void updateRow() throws SQLException {
@@ -219,7 +252,7 @@ public final class TransactionFence {
     }
 
     private void lockNames() throws SQLException {
-        lock(keyOf(name + "\n" + token), false);
+        lock(tokenKey(), false);
         lock(keyOf(name), true);
     }
 
@@ -253,6 +286,10 @@ public final class TransactionFence {
             Thread.currentThread().interrupt();
             throw new SQLException("Interrupted while waiting for another transaction: resource=" + name, interrupted);
         }
+    }
+
+    private long tokenKey() {
+        return keyOf(name + "\n" + token);
     }
 
     /** Holders of different releases must agree on it. */
