@@ -150,6 +150,7 @@ class TakeOverTest {
     }
 
     @Test
+    @Tag("loopback")
     void aStandbyThatATrimOvertakesLoadsTheSnapshot(final FencegateConnection one, final FencegateConnection other)
             throws Exception {
         final Semaphore mayApply = new Semaphore(0);
