@@ -10,6 +10,7 @@ import io.fencegate.client.log.Offsets;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LastEnd;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.proxy.FakeBackend.Pending;
 import io.fencegate.proxy.backend.AcquireStatus;
@@ -45,6 +46,9 @@ class CommandsTest extends ProxyFixture {
         assertEquals("$-1", run("FG.ACQUIRE a 500", "acquire a 500 0", null));
         assertEquals("[:499 'u']", run("FG.RENEW t", "renew t", new Renewed(499, "u")));
         assertEquals("+OK", run("FG.RELEASE u", "release u", null));
+        assertEquals("[:70 'u']", run("FG.RENEW t TTL 70", "renew t 70", new Renewed(70, "u")));
+        assertEquals("+OK", run("FG.RELEASE u AFTER 9", "release u 9", null));
+        assertEquals("[:8 :1]", run("FG.LASTEND u", "lastEnd u", new LastEnd(8, true)));
         assertEquals(
                 "['resource' 'a' 'token' '7' 'clientId' '00000000000000ff' 'ttlMs' :500 'remainingMs' :40 'waiters' :2"
                         + " 'label' '' 'principal' '']",
@@ -121,7 +125,7 @@ class CommandsTest extends ProxyFixture {
                 "CLIENT SETINFO LIB-NAME x|+OK",
                 "CLIENT ID|:1",
                 "CLIENT GETNAME|$-1",
-                "COMMAND COUNT|:21",
+                "COMMAND COUNT|:23",
                 "COMMAND DOCS|[]",
                 "COMMAND INFO fg.get set|[['fg.get' :2 [] :0 :0 :0] $-1]"
             })

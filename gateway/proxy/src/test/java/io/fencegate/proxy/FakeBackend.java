@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.core.grant.LastEnd;
 import io.fencegate.proxy.backend.AcquireStatus;
 import io.fencegate.proxy.backend.Acquired;
 import io.fencegate.proxy.backend.Backend;
@@ -174,13 +175,18 @@ final class FakeBackend implements Backend {
         }
 
         @Override
-        public void renew(final String ticket, final Result<Renewed> result) {
-            add(result, "renew", ticket);
+        public void renew(final String ticket, final long ttlMs, final Result<Renewed> result) {
+            add(result, "renew", ttlMs == TTL_OF_TICKET ? ticket : ticket + " " + ttlMs);
         }
 
         @Override
-        public void release(final String ticket, final Result<Void> result) {
-            add(result, "release", ticket);
+        public void release(final String ticket, final long delayMs, final Result<Void> result) {
+            add(result, "release", delayMs == 0 ? ticket : ticket + " " + delayMs);
+        }
+
+        @Override
+        public void lastEnd(final String ticket, final Result<LastEnd> result) {
+            add(result, "lastEnd", ticket);
         }
 
         @Override

@@ -3,14 +3,15 @@ package io.fencegate.proxy.backend;
 import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.core.grant.LastEnd;
 import java.util.List;
 
 /**
  * The calls of one connection, which run with its principal's rights. They check names, tickets and ranges themselves,
  * and report every failure through the result.
  *
- * <p>Several appends may be in progress at once, and those with the same ticket are stored in call order. Any other
- * call starts only when none is in progress, and none starts before it has its result.
+ * <p>Several calls may be in progress at once, and appends with the same ticket are stored in call order. A login starts
+ * only when no call is in progress, and none starts before it has its result.
  */
 public interface Caller {
     /** The offset of an append that has no condition. */
@@ -21,6 +22,9 @@ public interface Caller {
 
     /** The offset of a read that starts after the newest record. */
     long NEXT_OFFSET = -3;
+
+    /** The TTL of a renewal that uses the ticket's own. */
+    long TTL_OF_TICKET = 0;
 
     /** Logs in at the sequencer and the gateways. After a failure the caller keeps its earlier principal. */
     void login(String principal, String secret, Result<Void> result);
@@ -42,11 +46,17 @@ public interface Caller {
     /** Ends an acquire for good: it leaves the queue, or its lease is released, or it is refused when it arrives. */
     void cancel(String name, RequestId request, Result<Void> result);
 
-    /** Renews a lease for the ticket's TTL. */
-    void renew(String ticket, Result<Renewed> result);
+    /** Renews a lease, and never shortens it. The new ticket has the old one's TTL. */
+    void renew(String ticket, long ttlMs, Result<Renewed> result);
 
-    /** Releases a lease. A repeat by another caller succeeds too, for as long as the sequencer remembers. */
-    void release(String ticket, Result<Void> result);
+    /**
+     * Releases a lease, which stays taken for the delay. Without a delay, a repeat by another caller succeeds too, for as
+     * long as the sequencer remembers.
+     */
+    void release(String ticket, long delayMs, Result<Void> result);
+
+    /** Asks when the lease before a ticket's ended. The value is null below feature level 5. */
+    void lastEnd(String ticket, Result<LastEnd> result);
 
     /** Appends all payloads or none, and keeps the arrays until then. The value is the first record's offset. */
     void append(String ticket, long offset, List<byte[]> payloads, Result<Long> result);

@@ -10,16 +10,20 @@ import java.util.function.Consumer;
 
 /** One request, from its arrival until its reply is encoded. */
 public final class Call {
+    private static final long UNNUMBERED = -1;
+
     private final Request request;
     private final Command command;
-    private final Runnable onDone;
+    private final Consumer<Call> onDone;
     private Outcome<?> outcome;
+    private long number = UNNUMBERED;
+    private boolean hasRoomToBlock = true;
     private boolean mayBlock;
     private boolean isLast;
     private boolean isPlainAcquire;
 
     /** {@code onDone} runs when the reply is known, possibly inside the backend, which it must not call. */
-    public Call(final Request request, final Runnable onDone) {
+    public Call(final Request request, final Consumer<Call> onDone) {
         this.request = request;
         this.onDone = onDone;
         command = request.arguments().isEmpty()
@@ -44,6 +48,17 @@ public final class Call {
     /** Returns whether it has succeeded in turning its connection into a relay, which then replies. */
     public boolean startsRelay() {
         return command == Command.RELAY && !isFailed();
+    }
+
+    /** Returns whether it is done, and the calls after it run concurrently. */
+    public boolean startsMultiplexing() {
+        return command == Command.MULTIPLEX && !isFailed();
+    }
+
+    /** Sets the number that its reply carries, before it starts on a multiplexed connection. */
+    public void multiplex(final long number, final boolean hasRoomToBlock) {
+        this.number = number;
+        this.hasRoomToBlock = hasRoomToBlock;
     }
 
     public boolean isDone() {
@@ -78,7 +93,14 @@ public final class Call {
     }
 
     public void encodeReply(final ReplyEncoder encoder) {
+        if (isMultiplexed()) {
+            encoder.array(2).integer(number);
+        }
         outcome.encode(encoder);
+    }
+
+    boolean isMultiplexed() {
+        return number != UNNUMBERED;
     }
 
     Command command() {
@@ -87,6 +109,9 @@ public final class Call {
 
     void markBlocking(final long waitMs) {
         mayBlock = waitMs > 0;
+        if (mayBlock && !hasRoomToBlock) {
+            throw new RefusedCommandException("OVERLOADED", "too many commands of this connection WAIT or BLOCK");
+        }
     }
 
     void markPlainAcquire() {
@@ -124,14 +149,14 @@ public final class Call {
         public void onSuccess(final T value) {
             this.value = value;
             outcome = this;
-            onDone.run();
+            onDone.accept(Call.this);
         }
 
         @Override
         public void onFailure(final Failure failure) {
             this.failure = failure;
             outcome = this;
-            onDone.run();
+            onDone.accept(Call.this);
         }
 
         void encode(final ReplyEncoder encoder) {

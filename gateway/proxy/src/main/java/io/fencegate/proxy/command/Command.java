@@ -8,8 +8,8 @@ import java.util.List;
 enum Command {
     APPEND("FG.APPEND", 3, Integer.MAX_VALUE, "ticket offset|* payload [payload ...]"),
     ACQUIRE("FG.ACQUIRE", 2, 10, "name ttl-ms [WAIT ms] [ID id [SERIAL n] [BLOCK ms]]"),
-    RENEW("FG.RENEW", 1, 1, "ticket"),
-    RELEASE("FG.RELEASE", 1, 1, "ticket"),
+    RENEW("FG.RENEW", 1, 3, "ticket [TTL ms]"),
+    RELEASE("FG.RELEASE", 1, 3, "ticket [AFTER ms]"),
     GET("FG.GET", 1, 1, "name"),
     READ("FG.READ", 2, 7, "name offset|first|next|BOOKMARK bookmark [COUNT n] [BLOCK ms]"),
     TRIM("FG.TRIM", 2, 3, "ticket before [FORCE]"),
@@ -17,6 +17,8 @@ enum Command {
     LIST("FG.LIST", 0, 5, "[prefix] [AFTER name] [COUNT n]"),
     HOLDER("FG.HOLDER", 1, 1, "name"),
     CANCEL("FG.CANCEL", 3, 5, "name ID id [SERIAL n]"),
+    LAST_END("FG.LASTEND", 1, 1, "ticket"),
+    MULTIPLEX("FG.MULTIPLEX", 0, 0, ""),
     RELAY(RelayProtocol.COMMAND, 1, 1, "version"),
     HELLO("HELLO", 0, 6, "[2|3 [AUTH principal secret] [SETNAME name]]"),
     AUTH("AUTH", 2, 2, "principal secret"),
@@ -90,6 +92,15 @@ enum Command {
 
     boolean isFencegate() {
         return word.startsWith("FG.");
+    }
+
+    /** Returns whether it may run beside other commands, because it does not change its connection. */
+    boolean mayBeMultiplexed() {
+        return switch (this) {
+            case RELAY, MULTIPLEX -> false;
+            case PING, ECHO, UNKNOWN -> true;
+            default -> isFencegate();
+        };
     }
 
     boolean takes(final int arguments) {

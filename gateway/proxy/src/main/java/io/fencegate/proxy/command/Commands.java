@@ -47,14 +47,18 @@ public final class Commands {
         }
         try {
             final Arguments arguments = new Arguments(call.command(), request.arguments());
-            check(session, call.command(), arguments);
+            check(session, call, arguments);
             dispatch(session, call, arguments);
         } catch (final RefusedCommandException refused) {
             call.fail(refused.failure());
         }
     }
 
-    private static void check(final Session session, final Command command, final Arguments arguments) {
+    private static void check(final Session session, final Call call, final Arguments arguments) {
+        final Command command = call.command();
+        if (call.isMultiplexed() && !command.mayBeMultiplexed()) {
+            throw new RefusedCommandException("UNSUPPORTED", command.word() + " cannot follow FG.MULTIPLEX");
+        }
         if (session.needsLogin && !isAllowedBeforeLogin(command)) {
             throw LoginCommands.loginRequired();
         }
@@ -87,6 +91,8 @@ public final class Commands {
             case DELETE -> FencegateCommands.delete(session, call, arguments);
             case LIST -> FencegateCommands.list(session, call, arguments);
             case HOLDER -> FencegateCommands.holder(session, call, arguments);
+            case LAST_END -> FencegateCommands.lastEnd(session, call, arguments);
+            case MULTIPLEX -> call.reply(ReplyEncoder::ok);
             case RELAY -> relay(call, arguments);
             case HELLO -> logins.hello(session, call, arguments);
             case AUTH -> logins.auth(session, call, arguments);

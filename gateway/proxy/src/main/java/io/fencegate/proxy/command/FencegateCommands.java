@@ -2,6 +2,7 @@ package io.fencegate.proxy.command;
 
 import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.Offsets;
+import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.proxy.backend.Caller;
 import io.fencegate.proxy.backend.RequestId;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,9 @@ final class FencegateCommands {
         final long ttlMs = arguments.number("ttl-ms");
         final long waitMs = arguments.accept("WAIT") ? arguments.number("WAIT") : 0;
         if (arguments.remaining() == 0) {
+            if (call.isMultiplexed()) {
+                throw new RefusedCommandException("UNSUPPORTED", "after FG.MULTIPLEX, an acquire needs an ID");
+            }
             call.markPlainAcquire();
             call.markBlocking(waitMs);
             session.caller().acquire(name, ttlMs, waitMs, call.result(Replies::acquired));
@@ -56,11 +60,23 @@ final class FencegateCommands {
     }
 
     static void renew(final Session session, final Call call, final Arguments arguments) {
-        session.caller().renew(session.ticket(arguments.bytes()), call.result(Replies::renewed));
+        final String ticket = session.ticket(arguments.bytes());
+        final long ttlMs = arguments.accept("TTL")
+                ? arguments.number("TTL", LeaseLimits.TTL_MIN_MS, LeaseLimits.TTL_MAX_MS)
+                : Caller.TTL_OF_TICKET;
+        arguments.end();
+        session.caller().renew(ticket, ttlMs, call.result(Replies::renewed));
     }
 
     static void release(final Session session, final Call call, final Arguments arguments) {
-        session.caller().release(session.ticket(arguments.bytes()), call.result(Replies::ok));
+        final String ticket = session.ticket(arguments.bytes());
+        final long delayMs = arguments.accept("AFTER") ? arguments.number("AFTER", 0, LeaseLimits.TTL_MAX_MS) : 0;
+        arguments.end();
+        session.caller().release(ticket, delayMs, call.result(Replies::ok));
+    }
+
+    static void lastEnd(final Session session, final Call call, final Arguments arguments) {
+        session.caller().lastEnd(session.ticket(arguments.bytes()), call.result(Replies::lastEnd));
     }
 
     static void append(final Session session, final Call call, final Arguments arguments) {

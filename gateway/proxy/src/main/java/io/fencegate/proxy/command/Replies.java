@@ -2,6 +2,7 @@ package io.fencegate.proxy.command;
 
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.core.grant.LastEnd;
 import io.fencegate.proxy.backend.AcquireStatus;
 import io.fencegate.proxy.backend.Acquired;
 import io.fencegate.proxy.backend.Page;
@@ -42,6 +43,14 @@ final class Replies {
 
     static void renewed(final ReplyEncoder out, final Renewed lease) {
         out.array(2).integer(lease.remainingMs()).text(lease.ticket());
+    }
+
+    static void lastEnd(final ReplyEncoder out, final LastEnd end) {
+        if (end == null) {
+            out.nil();
+        } else {
+            out.array(2).integer(end.agoMs()).integer(end.isExact() ? 1 : 0);
+        }
     }
 
     static void storedRecord(final ReplyEncoder out, final StoredRecord stored) {

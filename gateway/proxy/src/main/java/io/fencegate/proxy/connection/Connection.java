@@ -14,6 +14,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
+import java.util.function.Consumer;
 
 /** One client: moves its requests from the socket through the pipeline to their replies. Runs on the event loop. */
 final class Connection {
@@ -45,7 +46,7 @@ final class Connection {
     }
 
     private final Pipeline pipeline = new Pipeline();
-    private final Runnable schedule = this::schedule;
+    private final Consumer<Call> onDone = this::onDone;
     private final Connections owner;
     private final SocketChannel channel;
     private final InetSocketAddress peer;
@@ -123,7 +124,7 @@ final class Connection {
         isScheduled = false;
         advance();
         flush();
-        if (state == State.DRAINING && !pipeline.isRunning() && writer.isEmpty()) {
+        if (state == State.DRAINING && !pipeline.awaitsServers() && writer.isEmpty()) {
             // A client that is still sending could lose its replies to a reset.
             final boolean isSending = pipeline.depth() > 0;
             stopServing(State.CLOSING);
@@ -175,7 +176,7 @@ final class Connection {
      * it is left out if that request may have had an effect.
      */
     void abort(final Failure failure) {
-        if (state != State.OPEN || !writer.isEmpty() || (pipeline.isRunning() && !pipeline.isBlocked())) {
+        if (state != State.OPEN || !writer.isEmpty() || pipeline.awaitsServers()) {
             close();
             return;
         }
@@ -229,6 +230,7 @@ final class Connection {
             }
             progressNs = nowNs;
             owner.commands().start(session, call);
+            pipeline.onStarted(call);
             encodeReplies(nowNs);
             if (++started == ConnectionLimits.CALLS_PER_TURN_MAX) {
                 schedule();
@@ -257,7 +259,7 @@ final class Connection {
             inputNs = nowNs;
             final Request request = reader.next(lengthMax, nowNs);
             if (request != null) {
-                pipeline.add(new Call(request, schedule));
+                pipeline.add(new Call(request, onDone));
             }
         }
     }
@@ -265,7 +267,7 @@ final class Connection {
     private boolean isPipelineFull() {
         // The limit on the request after a login depends on that login's result.
         final int depthMax = session.needsLogin() ? 1 : ConnectionLimits.PIPELINE_DEPTH_MAX;
-        return pipeline.depth() >= depthMax || pipeline.memory() >= owner.pipelineMemoryMax();
+        return pipeline.isFull(depthMax, owner.pipelineMemoryMax());
     }
 
     private void encodeReplies(final long nowNs) {
@@ -346,8 +348,7 @@ final class Connection {
         if (session.needsLogin() && !pipeline.isRunning() && nowNs - acceptedNs >= STALL_TIMEOUT_NS) {
             timeOut(LOGIN_TIMEOUT, "it did not log in");
         } else if (reader.hasUnparsedInput()) {
-            final boolean waitsForServers = pipeline.isRunning() && !pipeline.isBlocked();
-            if (!waitsForServers && quietNs >= ConnectionLimits.FULL_PIPELINE_TIMEOUT_NS) {
+            if (!pipeline.awaitsServers() && quietNs >= ConnectionLimits.FULL_PIPELINE_TIMEOUT_NS) {
                 pipeline.startRefusing();
                 schedule();
             }
@@ -399,7 +400,7 @@ final class Connection {
     }
 
     private void releaseUndeliveredLease() {
-        session.caller().release(undeliveredTicket, new Result<>() {
+        session.caller().release(undeliveredTicket, 0, new Result<>() {
             @Override
             public void onSuccess(final Void none) {
                 onEnded();
@@ -426,6 +427,11 @@ final class Connection {
             isCallerOpen = false;
             session.caller().close();
         }
+    }
+
+    private void onDone(final Call call) {
+        pipeline.onDone(call);
+        schedule();
     }
 
     private void schedule() {

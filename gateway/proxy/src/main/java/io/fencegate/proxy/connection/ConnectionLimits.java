@@ -13,7 +13,10 @@ public record ConnectionLimits(int connections, long idleTimeoutNs, long memoryM
     /** A connection with this many requests that await their replies is read only as those are done. */
     public static final int PIPELINE_DEPTH_MAX = 1024;
 
-    /** So is one whose requests take this much memory. */
+    /** A multiplexed connection may have this many calls with {@code WAIT} or {@code BLOCK} besides. */
+    public static final int BLOCKED_CALLS_MAX = 32_768;
+
+    /** A connection whose requests take this much memory is read only as those are done. */
     static final int PIPELINE_MEMORY_MAX = 2 * 1024 * 1024;
 
     /** The limit instead while half of {@code memoryMax} is in use. */

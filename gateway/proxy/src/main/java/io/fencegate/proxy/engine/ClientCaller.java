@@ -9,6 +9,7 @@ import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.client.session.writer.Trim;
 import io.fencegate.codecs.FetchModes;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LastEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Ticket;
@@ -90,18 +91,26 @@ final class ClientCaller implements Caller {
     }
 
     @Override
-    public void renew(final String ticket, final Result<Renewed> result) {
+    public void renew(final String ticket, final long ttlMs, final Result<Renewed> result) {
         final Grant grant = grantOf(ticket, scope.session.writers.find(ticket), result);
         if (grant != null) {
-            scope.track(LeaseCommands.renew(scope, grant, result));
+            scope.track(LeaseCommands.renew(scope, grant, ttlMs == TTL_OF_TICKET ? grant.ttlMs() : ttlMs, result));
         }
     }
 
     @Override
-    public void release(final String ticket, final Result<Void> result) {
+    public void release(final String ticket, final long delayMs, final Result<Void> result) {
         final Grant grant = grantOf(ticket, scope.session.writers.find(ticket), result);
         if (grant != null) {
-            scope.track(LeaseCommands.release(scope, grant, result));
+            scope.track(LeaseCommands.release(scope, grant, delayMs, result));
+        }
+    }
+
+    @Override
+    public void lastEnd(final String ticket, final Result<LastEnd> result) {
+        final Grant grant = grantOf(ticket, scope.session.writers.find(ticket), result);
+        if (grant != null) {
+            scope.track(LeaseCommands.lastEnd(scope, grant, result));
         }
     }
 

@@ -78,6 +78,7 @@ final class FirstOpen extends Task {
         call = LeaseCommands.renew(
                 session.background,
                 grant,
+                grant.ttlMs(),
                 new Callbacks<>(renewed -> onRenewed(renewed, sentNs), unrenewed -> failure.accept(cause)));
     }
 

@@ -7,6 +7,7 @@ import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.client.session.lease.SequencerLimits;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LastEnd;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Ticket;
@@ -21,9 +22,9 @@ import java.util.function.UnaryOperator;
 final class LeaseCommands {
     private LeaseCommands() {}
 
-    static Call<Renewed> renew(final Scope scope, final Grant grant, final Result<Renewed> result) {
+    static Call<Renewed> renew(final Scope scope, final Grant grant, final long ttlMs, final Result<Renewed> result) {
         final Session session = scope.session;
-        final LongFunction<LeaseCommand> command = id -> LeaseCommand.renew(id, grant, grant.ttlMs());
+        final LongFunction<LeaseCommand> command = id -> LeaseCommand.renew(id, grant, ttlMs);
         final Function<LeaseAnswer, Renewed> decoder = response -> {
             check(session, grant, response, LeaseVerdict.RENEWED);
             final Grant renewed =
@@ -35,10 +36,10 @@ final class LeaseCommands {
     }
 
     /** A connection that releases a lease again has not lost the first reply, so it gets {@code LEASE_LOST}. */
-    static Call<Void> release(final Scope scope, final Grant grant, final Result<Void> result) {
+    static Call<Void> release(final Scope scope, final Grant grant, final long delayMs, final Result<Void> result) {
         final Session session = scope.session;
-        final LongFunction<LeaseCommand> command = grant.token() == scope.tokenReleased
-                ? id -> LeaseCommand.release(id, grant)
+        final LongFunction<LeaseCommand> command = delayMs > 0 || grant.token() == scope.tokenReleased
+                ? id -> LeaseCommand.release(id, grant, delayMs)
                 : ProxyRelease.commandsOf(grant);
         final Function<LeaseAnswer, Void> decoder = response -> {
             check(session, grant, response, LeaseVerdict.RELEASED);
@@ -83,6 +84,18 @@ final class LeaseCommands {
             return response.state().isHeld() ? response.state() : null;
         };
         return new CommandCall<>(scope, CommandKind.DESCRIBE, name, command, decoder, result).start();
+    }
+
+    static Call<LastEnd> lastEnd(final Scope scope, final Grant grant, final Result<LastEnd> result) {
+        final String name = grant.resource();
+        final LongFunction<LeaseCommand> command = id -> LeaseCommand.describeLastEnd(id, grant);
+        final Function<LeaseAnswer, LastEnd> decoder = response -> {
+            if (response.lastEnd() == null && response.verdict() != LeaseVerdict.MALFORMED) {
+                throw Refusals.of(name, grant.token(), response);
+            }
+            return response.lastEnd();
+        };
+        return new CommandCall<>(scope, CommandKind.DESCRIBE_LAST_END, name, command, decoder, result).start();
     }
 
     /** Reports the sequencer's limits to the session's {@link ClientQuota}, which asks again after a failure. */

@@ -1,6 +1,7 @@
 package io.fencegate.proxy.engine;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** On whose behalf calls run: a connection, or the proxy itself. Once it is closed, they report no results. */
@@ -12,8 +13,8 @@ final class Scope {
 
     private final Set<Task> wokenOnClose = new HashSet<>();
 
-    /** The call in progress, or null. Writes are not tracked: their writer drops them by itself. */
-    private Call<?> current;
+    /** The calls in progress. Writes are not tracked: their writer drops them by itself. */
+    private final Set<Call<?>> calls = new HashSet<>();
 
     private boolean isClosed;
 
@@ -23,14 +24,14 @@ final class Scope {
 
     /** Makes {@link #close()} abandon a call, which may be null or have ended. */
     void track(final Call<?> call) {
-        current = call == null || call.isEnded() ? null : call;
+        if (call != null && !call.isEnded()) {
+            calls.add(call);
+        }
     }
 
     /** An idle connection must not keep its last call, whose buffers may be large. */
     void onEnded(final Call<?> call) {
-        if (current == call) {
-            current = null;
-        }
+        calls.remove(call);
     }
 
     /** Wakes a task when this scope closes, or at once if it is closed. */
@@ -53,8 +54,6 @@ final class Scope {
     void close() {
         isClosed = true;
         wokenOnClose.forEach(Task::wake);
-        if (current != null) {
-            current.abandon();
-        }
+        List.copyOf(calls).forEach(Call::abandon);
     }
 }

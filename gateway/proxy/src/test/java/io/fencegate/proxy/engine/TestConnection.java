@@ -46,11 +46,11 @@ record TestConnection(Backends backends, Caller caller) {
     }
 
     Reply<Renewed> renew(final String ticket) {
-        return call(result -> caller.renew(ticket, result));
+        return call(result -> caller.renew(ticket, Caller.TTL_OF_TICKET, result));
     }
 
     Reply<Void> release(final String ticket) {
-        return call(result -> caller.release(ticket, result));
+        return call(result -> caller.release(ticket, 0, result));
     }
 
     Reply<Long> append(final String ticket, final long offset, final String... payloads) {

@@ -61,7 +61,7 @@ final class ProxyLoad {
                 proxy.call("FG.RELEASE", lock.ticket());
                 return false;
             }
-            proxy.call("FG.RELEASE", ((List<?>) proxy.call("FG.RENEW", lock.ticket())).get(1));
+            renewAndRelease(proxy, lock);
             isIdReusable = true;
             return true;
         } catch (final RespConnection.ErrorReply failed) {
@@ -69,6 +69,15 @@ final class ProxyLoad {
             return false;
         } catch (final IOException restarting) {
             return false;
+        }
+    }
+
+    private void renewAndRelease(final RespConnection proxy, final Replies.Lock lock) throws IOException {
+        if (random.nextBoolean()) {
+            proxy.call("FG.RELEASE", ((List<?>) proxy.call("FG.RENEW", lock.ticket())).get(1));
+        } else {
+            final List<?> renewed = (List<?>) proxy.call("FG.RENEW", lock.ticket(), "TTL", TTL_MS);
+            proxy.call("FG.RELEASE", renewed.get(1), "AFTER", 1);
         }
     }
 
