@@ -57,6 +57,13 @@ class InvalidRequest(FencegateError):
     """A name, time, payload or bookmark is not valid."""
 
 
+class GateClosed(RuntimeError):
+    """Applications know it only as a `RuntimeError`."""
+
+    def __init__(self, message: str = "The gate is closed") -> None:
+        super().__init__(message)
+
+
 _CLASSES: dict[type[FencegateError], str] = {
     LockLost: "STALE_TOKEN LEASE_LOST ACKNOWLEDGED_WRITES_LOST GATEWAY_WENT_BACK",
     InDoubt: "IN_DOUBT",
@@ -74,7 +81,7 @@ _BY_VERDICT = {verdict: kind for kind, verdicts in _CLASSES.items() for verdict 
 
 def error_of(reply: str) -> FencegateError:
     verdict, _, message = reply.partition(" ")
-    if not verdict.isupper():  # redis-py removes the verdict ERR.
-        return FencegateError("ERR", f"{reply}. Check that this is a Fencegate proxy, and not an older one.")
+    if verdict == "ERR":
+        return FencegateError("ERR", f"{message}. Check that this is a Fencegate proxy, and not an older one.")
     kind = LimitReached if verdict.startswith("TOO_MANY_") else _BY_VERDICT.get(verdict, FencegateError)
     return kind(verdict, message)

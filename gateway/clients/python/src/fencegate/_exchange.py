@@ -1,72 +1,94 @@
-"""Commands and their repeats, without I/O.
-
-An operation is a generator, so that the synchronous and the asyncio API share it. It yields a `Request` and is sent the
-reply or thrown the error, or it yields the seconds to pause. If its caller is cancelled or interrupted, it is closed.
-"""
+"""Commands and their repeats."""
 
 import logging
 import random
-from collections.abc import Generator
 from time import monotonic
-from typing import Any, NamedTuple, TypeAlias, TypeVar
+from typing import Any
 
 from ._errors import FencegateError, InDoubt, Unreachable
+from ._native import log
+from ._pool import Lane, Pool, Refused
+from ._resp import Word, encode
+from ._tasks import Event, Operation, Semaphore
 
-T = TypeVar("T")
-Word: TypeAlias = bytes | str | int
+# The shortest block, which counts against the window. With 0, the proxy would not skip a waiter that has died.
+POLL_MS = 1
 
-log = logging.getLogger("fencegate")
-
-# How long the proxy holds a waiting command. A short time shows a silent proxy, and lets a closed gate end the wait.
-BLOCK_MS = 2000
-
-_ATTEMPT_MIN = 0.05
 _WARNING_INTERVAL = 60
 _TRANSIENT = frozenset({"UNREACHABLE", "IN_DOUBT", "RECOVERING", "NOT_OWNER", "SUPERSEDED", "TOO_MANY_CONNECTIONS"})
 
-
-class Request(NamedTuple):
-    words: tuple[Word, ...]
-    timeout: float
-    extension: float  # Added to the timeout if the proxy responds on another connection.
-
-
-Operation: TypeAlias = Generator[Request | float, Any, T]
+_jitter = random.SystemRandom()
 
 
 class Exchange:
-    """Repeats commands until they have a verdict, or the deadline has passed."""
+    """Repeats commands until they have a verdict, or the deadline has passed.
 
-    def __init__(self, deadline: float, attempt: float) -> None:
-        self.deadline = deadline
-        self.attempt = attempt
+    The default deadline is the gate's timeout, which does not count the time in a queue that is moving.
+    """
+
+    def __init__(self, pool: Pool, deadline: float | None = None, attempt: float | None = None) -> None:
+        self.deadline = monotonic() + pool.timeout if deadline is None else deadline
+        self.is_deadline_fixed = deadline is not None
         self.sent_at = 0.0
         self.was_repeated = False
         self.in_doubt = False
+        self._pool = pool
+        self._attempt = attempt or pool.timeout / 3
 
-    @classmethod
-    def within(cls, timeout: float) -> "Exchange":
-        return cls(monotonic() + timeout, timeout / 3)
-
-    def send(self, *words: Word, block_ms: int = 0) -> Operation[Any]:
+    def send(self, command: str, *arguments: Word, block_ms: int = 0, is_idempotent: bool = True) -> Operation[Any]:
+        lane = self._pool.lanes[command]
+        request = encode((command, *arguments))
         pause = 0.0
-        warned_at = monotonic()
+        started_at = monotonic()
         while True:
-            self.sent_at = monotonic()
-            timeout = min(self.attempt + block_ms / 1000, self.deadline - self.sent_at)
-            # A repeat would wait for slow commits again. Time for one attempt at the next proxy always remains.
-            extension = min(self.attempt, self.deadline - self.sent_at - timeout - self.attempt)
             try:
-                return (yield Request(words, max(timeout, _ATTEMPT_MIN), max(extension, 0)))
+                reply = yield from self._send_once(lane, request, block_ms)
             except FencegateError as error:
+                now = monotonic()
                 if error.verdict not in _TRANSIENT:
+                    lane.verdict_at = now
                     raise
+                lane.failed_at = now
                 self.was_repeated = True
                 self.in_doubt |= isinstance(error, InDoubt)
-                if monotonic() + pause >= self.deadline:
+                if self.in_doubt and not is_idempotent:
+                    raise
+                if now + pause >= self.deadline:
                     raise Unreachable("UNREACHABLE", error.message) from error
-                if monotonic() - warned_at >= 3 * self.attempt:
-                    warned_at = monotonic() + _WARNING_INTERVAL
-                    log.warning("%s is still being repeated: %s", words[0], error)
-            yield pause * random.uniform(0.5, 1)
-            pause = min(max(2 * pause, 0.02), 1, self.attempt)
+                if now >= max(started_at + 3 * self._attempt, lane.next_warning_at):
+                    lane.next_warning_at = now + _WARNING_INTERVAL
+                    log(logging.WARNING, "%s is still being repeated: %s", command, error)
+            else:
+                lane.verdict_at = monotonic()
+                return reply
+            yield Event(), monotonic() + pause * _jitter.uniform(0.5, 1)
+            pause = min(max(2 * pause, 0.02), 1, self._attempt)
+
+    def enter(self, queue: Semaphore, lane: Lane) -> Operation[None]:
+        """Acquires a semaphore whose holders send commands in that lane."""
+        queued_at = monotonic()
+
+        def deadline() -> float:
+            return self.deadline + (0 if self.is_deadline_fixed else max(lane.verdict_at - queued_at, 0))
+
+        if not (yield from queue.acquire(deadline)):
+            raise Unreachable("UNREACHABLE", "The command was not sent, because earlier ones still await their replies")
+        self.deadline = deadline()
+
+    def _send_once(self, lane: Lane, request: bytes, block_ms: int) -> Operation[Any]:
+        is_windowed = block_ms <= POLL_MS
+        if is_windowed:
+            yield from self.enter(lane, lane)
+        try:
+            refusals = 0
+            while True:
+                self.sent_at = monotonic()
+                try:
+                    return (yield from self._pool.call(lane, request, self._attempt, block_ms / 1000, self.deadline))
+                except Refused as refused:
+                    refusals += 1
+                    if refusals == self._pool.proxy_count:
+                        raise refused.error from None
+        finally:
+            if is_windowed:
+                lane.release()

@@ -1,172 +1,146 @@
-"""Acquires and releases the locks of one gate in one process."""
+"""Keeps the leases of one gate in one process, from their grants to their releases."""
 
-import itertools
+import logging
 import math
-import os
-import secrets
-import threading
-from collections.abc import Callable
-from functools import partial
 from time import monotonic
-from typing import Any
 
-from ._errors import FencegateError, LockLost, LockTaken, Unreachable
-from ._exchange import BLOCK_MS, Exchange, Operation, Word, log
-from ._keeper import Job, Keeper
+from ._acquirer import Acquirer
+from ._errors import FencegateError, GateClosed, InvalidRequest, LockLost
 from ._lease import Lease
-from ._url import Settings
+from ._native import Job, log
+from ._pool import Pool
+from ._reactor import Reactor
+from ._request import LockRequest
+from ._tasks import Event, Operation, T, Task
 
-_WAIT_MAX = 86400
-_GRACE = 1  # How long a timed acquire awaits the verdict after its time has passed.
-_STARTS_AGAIN = frozenset({"LEASE_LOST", "STALE_TOKEN", "WAIT_CANCELLED", "REQUEST_TOO_OLD"})
-_STARTS_MAX = 3
-
-
-class _Ids:
-    """Lends request IDs. The sequencer tracks a limited number, and gives one lease to all acquires of a name with one.
-
-    So an ID is reused, but for the same name only after the end of that lease and of its commands is certain.
-    """
-
-    def __init__(self) -> None:
-        self._prefix = secrets.token_hex(16)
-        self._lent: dict[str, set[int]] = {}
-        self._mutex = threading.Lock()
-
-    def take(self, name: str) -> tuple[str, Callable[[], None]]:
-        with self._mutex:
-            lent = self._lent.setdefault(name, set())
-            index = next(index for index in itertools.count() if index not in lent)
-            lent.add(index)
-            return f"{self._prefix}-{index}", partial(self._give_back, self._lent, name, index)
-
-    def retire(self, request_id: str) -> None:
-        """Changes all IDs. A delayed copy of an acquire is harmless only until later commands evict its response."""
-        with self._mutex:
-            if request_id.startswith(self._prefix):
-                self._prefix, self._lent = secrets.token_hex(16), {}
-
-    def _give_back(self, lent_by_name: dict[str, set[int]], name: str, index: int) -> None:
-        with self._mutex:
-            lent = lent_by_name.get(name, set())
-            lent.discard(index)
-            if not lent:
-                lent_by_name.pop(name, None)
+_CLOSE_WAIT = 3  # First for jobs and pending writes, and then again for the releases.
 
 
 class Locks:
-    """Thread-safe."""
+    """Runs on the reactor."""
 
-    def __init__(self, settings: Settings) -> None:
-        self._keeper = Keeper(settings)
-        self._settings = settings
-        self._ids = _Ids()
-        self._serials = itertools.count()
-        self._cancellations: dict[tuple[str, str], Job] = {}
-        self._outage_until = 0.0
+    def __init__(self, reactor: Reactor, pool: Pool) -> None:
+        self._reactor = reactor
+        self._timeout = pool.timeout
+        self._acquirer = Acquirer(pool, self._clean_up)
+        self._leases: dict[Lease, Job] = {}  # With the function that gives back its request ID.
+        self._waits: set[Task] = set()
+        self._clean_ups: set[Task] = set()
+        self._closing = Event()
 
-    def acquire(self, name: str, ttl: float | None, timeout: float | None) -> Operation[Lease]:
-        ttl = self._settings.ttl if ttl is None else ttl
-        if not (isinstance(name, str) and isinstance(ttl, int | float) and isinstance(timeout, int | float | None)):
-            raise TypeError(f"The name must be str, and times numbers of seconds: {name=} {ttl=} {timeout=}")
-        if not (0.05 <= ttl <= _WAIT_MAX and (timeout is None or timeout >= 0)):
-            raise ValueError(f"ttl must be 0.05 to 86400 seconds, and timeout not negative: {ttl=} {timeout=}")
-        end = math.inf if timeout is None else monotonic() + timeout
-        exchange = Exchange(end + (self._settings.timeout if timeout == 0 else _GRACE), self._settings.timeout / 3)
-        request_id, give_back = self._ids.take(name)
-        key = (name, request_id)
-        failures = 0
-        try:
-            while True:
-                request = ("ID", request_id, "SERIAL", next(self._serials))
-                self._cancellations[key] = partial(self._cancel, name, request, give_back)
-                started_at = monotonic()
-                wait = min(max(end - started_at, 0), _WAIT_MAX)
-                try:
-                    lease = yield from self._await_grant(exchange, name, ttl, wait, request)
-                except FencegateError as error:
-                    # Only failures in quick succession count, so that a standby outlasts any number of outages.
-                    failures = failures + 1 if monotonic() - started_at < self._settings.timeout else 1
-                    if error.verdict not in _STARTS_AGAIN or failures == _STARTS_MAX:
-                        raise
-                    continue
-                if lease:
-                    self._keeper.keep(lease, give_back)
-                    self._cancellations.pop(key, None)
-                    return lease
-                if wait < _WAIT_MAX:
-                    raise LockTaken("WAIT_TIMED_OUT" if timeout else "DENIED", f"The lock is taken: resource={name}")
-        except BaseException as failure:
-            cancellation = self._cancellations.pop(key, None)
-            if isinstance(failure, LockTaken) and monotonic() < exchange.deadline and not failures:
-                give_back()
-            elif cancellation:
-                self._keeper.start(cancellation)
-            raise
-        finally:
-            if exchange.in_doubt:
-                self._ids.retire(request_id)
+    def until_closed(self, operation: Operation[T]) -> Operation[T]:
+        """Runs an operation that fails as soon as the gate closes."""
+        if self._closing.is_set:
+            raise GateClosed
+        return (yield from self._reactor.as_member(self._waits, operation))
 
-    def _await_grant(
-        self, exchange: Exchange, name: str, ttl: float, wait: float, request: tuple[Word, ...]
-    ) -> Operation[Lease | None]:
-        words = ("FG.ACQUIRE", name, round(ttl * 1000), "WAIT", math.ceil(wait * 1000), *request, "BLOCK", BLOCK_MS)
-        reply: Any = 0
-        while isinstance(reply, int):  # It is the position in the queue.
-            if monotonic() >= exchange.deadline:
-                return None
-            reply = yield from exchange.send(*words, block_ms=BLOCK_MS if wait else 0)
-        if reply is None:
-            return None
-        lease = Lease(name, ttl, self._settings.timeout, reply, exchange.sent_at)
-        if monotonic() >= lease.renew_at:
-            yield from lease.renew(exchange.deadline)
+    def acquire(self, request: LockRequest) -> Operation[Lease]:
+        lease, on_ended = yield from self.until_closed(self._acquirer.acquire(request))
+        self._leases[lease] = on_ended
+        self._reactor.spawn(self._keep(lease))
         return lease
 
-    def _cancel(self, name: str, request: tuple[Word, ...], give_back: Callable[[], None]) -> Operation[None]:
-        exchange = Exchange.within(self._settings.timeout)
-        try:
-            # In an outage each attempt would use up an ID. A lease that nobody cancels expires.
-            if monotonic() >= self._outage_until:
-                yield from exchange.send("FG.CANCEL", name, *request)
-        except FencegateError as error:
-            log.info("An acquire was not cancelled: resource=%s cause=%s", name, error)
-            if isinstance(error, Unreachable):
-                self._outage_until = monotonic() + self._settings.timeout
-        # A delayed copy of the cancellation could release a later lease.
-        if not exchange.was_repeated:
-            give_back()
+    def discard(self, lease: Lease) -> None:
+        """Releases a lease that its caller never got, without its minimum hold time."""
+        lease.minimum_end = 0
+        self._end(lease)
 
-    def release(self, lease: Lease, is_failing: bool) -> Operation[None]:
-        """Raises a loss that the holder has not seen, unless it is already failing."""
-        loss = lease.loss()
-        if not lease.close():
-            return
-        operation = self._keeper.forget(lease)
-        if loss:
-            self._keeper.start(operation)
+    def release(self, lease: Lease) -> Operation[None]:
+        yield from _await_writes(lease, self._timeout)
+        release = self._end(lease)
+        # A loss may be due to an outage. After a close, however, the process may exit next.
+        if release and (self._closing.is_set or not lease.loss()):
+            yield release.ended, math.inf
+
+    def close(self) -> Operation[None]:
+        leases = list(self._leases)
+        if not self._closing.is_set:
+            self._closing.set()
+            self._reactor.close()
+            for task in list(self._waits):
+                task.step(GateClosed())
+            for lease in leases:
+                self._reactor.spawn(self._end_at_close(lease))
+        end = monotonic() + _CLOSE_WAIT
+        for lease in leases:
+            yield lease.closed, end
+        end = monotonic() + _CLOSE_WAIT
+        for task in list(self._clean_ups):
+            yield task.ended, end
+
+    def _keep(self, lease: Lease) -> Operation[None]:
+        while not (lease.closed.is_set or lease.loss()):
+            if not lease.request.renew:
+                yield lease.closed, lease.deadline
+            elif lease.ends_with_owner and not lease.is_owned():
+                lease.lose("LEASE_LOST", "its HeldLock was garbage collected")
+            else:
+                yield from self._renew_or_wait(lease, lease.deadline)
+        lease.report_loss()
+        # A lost lock is not released while its holder may still be working.
+        while not lease.closed.is_set and lease.is_owned():
+            yield lease.closed, monotonic() + self._timeout
+        self._end(lease)
+
+    def _renew_or_wait(self, lease: Lease, end: float) -> Operation[None]:
+        if monotonic() < lease.renew_at:
+            yield lease.closed, min(lease.renew_at, end)
         else:
-            try:
-                loss = yield from operation()
-            except BaseException:
-                self._keeper.start(operation)
-                raise
-        if loss and not (lease.is_loss_seen or is_failing):
-            raise LockLost(loss.verdict, f"{loss.message} Writes that have returned are stored.")
+            # A renewal may outlast its deadline, and the report of a loss must not wait for it.
+            yield self._reactor.spawn(_renew(lease, min(end, monotonic() + self._timeout))).ended, end
 
-    def close(self) -> None:
-        """Cancels the waits and releases the leases. No further request may be sent."""
-        for cancellation in list(self._cancellations.values()):
-            self._keeper.start(cancellation)
-        self._keeper.close()
+    def _end_at_close(self, lease: Lease) -> Operation[None]:
+        end = monotonic() + lease.ttl
+        yield from _await_writes(lease, _CLOSE_WAIT)
+        lease.lose("LEASE_LOST", "the gate was closed")
+        # The next holder's job must not start before this one has returned.
+        while lease.has_job and not lease.closed.is_set and monotonic() < end:
+            yield from self._renew_or_wait(lease, end)
+        self._end(lease)
+
+    def _end(self, lease: Lease) -> Task | None:
+        """Starts the release, unless that has happened before."""
+        if lease.closed.is_set:
+            return None
+        lease.report_loss()
+        lease.closed.set()
+        return self._clean_up(self._send_release(lease, self._leases.pop(lease)))
+
+    def _send_release(self, lease: Lease, on_ended: Job) -> Operation[None]:
+        is_within_minimum = monotonic() < lease.minimum_end
+        try:
+            yield from lease.release()
+        except FencegateError as error:
+            if is_within_minimum and isinstance(error, InvalidRequest):
+                self._clean_up(self._release_after_minimum(lease, on_ended))
+            else:
+                message = "A lock was not released, and is left to expire: resource=%s cause=%s"
+                log(logging.WARNING, message, lease.name, error)
+        else:
+            on_ended()
+
+    def _release_after_minimum(self, lease: Lease, on_ended: Job) -> Operation[None]:
+        """For servers that cannot delay a release. If the gate closes first, the lease expires."""
+        yield self._closing, lease.minimum_end
+        if not self._closing.is_set:
+            lease.is_loss_seen = True  # It may have expired just now, which is no loss for its former holder.
+            yield from self._send_release(lease, on_ended)
+
+    def _clean_up(self, operation: Operation[None]) -> Task:
+        """Starts a task that `close` waits for."""
+        return self._reactor.spawn(self._reactor.as_member(self._clean_ups, operation))
 
 
-class ProcessLocks:
-    """Gives a forked process locks of its own: the parent's threads are gone, and its IDs would share its leases."""
+def _renew(lease: Lease, deadline: float) -> Operation[None]:
+    try:
+        yield from lease.renew(deadline)
+    except LockLost as loss:
+        lease.lose(loss.verdict, loss.message)
+    except FencegateError:
+        pass  # The lease has recorded it, and the time of the next attempt.
 
-    def __init__(self, settings: Settings) -> None:
-        self._settings = settings
-        self._by_pid: dict[int, Locks] = {}
 
-    def get(self) -> Locks:
-        return self._by_pid.get(os.getpid()) or self._by_pid.setdefault(os.getpid(), Locks(self._settings))
+def _await_writes(lease: Lease, limit: float) -> Operation[None]:
+    end = monotonic() + limit
+    if lease.writing.holders and not lease.loss() and (yield from lease.writing.acquire(lambda: end)):
+        lease.writing.release()

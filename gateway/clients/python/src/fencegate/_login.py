@@ -1,11 +1,15 @@
 """A login, which follows its file through the rotation of the secret."""
 
-from pathlib import Path
+import logging
+import re
 from time import monotonic
 
-from ._exchange import log
+from ._files import TextFile
+from ._native import log
 
 _GRACE = 60  # For so many seconds, refusals count as an outage.
+_FILE_LENGTH_MAX = 4096
+_UNUSABLE = re.compile("[\x00-\x1f\x7f-\x9f\ufffd]")
 
 
 class Login:
@@ -14,7 +18,7 @@ class Login:
     Threads share it without a lock, which a fork could leave held. A race costs one more attempt.
     """
 
-    def __init__(self, name: str, secret: str, file: Path | None = None) -> None:
+    def __init__(self, name: str, secret: str, file: TextFile | None = None) -> None:
         self.name = name
         self._file = file
         self._secret = secret
@@ -25,8 +29,8 @@ class Login:
 
     @classmethod
     def read(cls, path: str) -> "Login":
-        file = Path(path).absolute()
-        return cls(*_parse(file), file if file.is_file() else None)  # A pipe can be read only once.
+        file = TextFile(path, _FILE_LENGTH_MAX)
+        return cls(*_parse(file), file if file.is_regular else None)
 
     def next_secret(self) -> str:
         """Reads the file, and returns the secret for a login that starts now. An unusable file changes nothing."""
@@ -44,24 +48,22 @@ class Login:
         self._refused_since = since = self._refused_since or monotonic()
         return bool(self._file and self._accepted) and monotonic() - since < _GRACE
 
-    def _reload(self, file: Path) -> None:
+    def _reload(self, file: TextFile) -> None:
         try:
-            if not file.is_file():
-                raise ValueError(f"It is missing, or not a regular file: file={file}")
             name, secret = _parse(file)
             if name != self.name:
-                raise ValueError(f"A running client cannot change its principal: file={file} name={self.name}")
+                raise ValueError(f"A running client cannot change its principal: file={file.path} name={self.name}")
             self._secret, self._has_warned = secret, False
         except (OSError, ValueError) as unusable:
             if not self._has_warned:
                 self._has_warned = True
-                log.warning("The login file is unusable, so its last secret is kept. %s", unusable)
+                log(logging.WARNING, "The login file is unusable, so its last secret is kept. %s", unusable)
 
 
-def _parse(file: Path) -> tuple[str, str]:
-    lines = [line.strip() for line in file.read_text("utf-8-sig", "replace").split("\n")]
+def _parse(file: TextFile) -> tuple[str, str]:
+    lines = [line.strip() for line in file.read().split("\n")]
     lines = [line for line in lines if line and not line.startswith("#")]
-    if len(lines) != 1 or ":" not in lines[0] or not lines[0].isprintable() or "\ufffd" in lines[0]:
-        raise ValueError(f"A credentials file must be UTF-8, with one line of the form name:secret: file={file}")
+    if len(lines) != 1 or ":" not in lines[0] or _UNUSABLE.search(lines[0]):
+        raise ValueError(f"A credentials file must be UTF-8, with one line of the form name:secret: file={file.path}")
     name, _, secret = lines[0].partition(":")
     return name, secret

@@ -2,11 +2,16 @@
 
 import math
 from dataclasses import dataclass
+from time import monotonic
 from typing import Any
 
-from ._exchange import BLOCK_MS, Exchange, Operation
+from ._errors import LimitReached
+from ._exchange import Exchange
+from ._pool import BLOCK_MS, Pool
+from ._tasks import Event, Operation
 
 _PAGE_COUNT = 1000
+_OVERLOAD_PAUSE = 0.5
 
 
 @dataclass(frozen=True)
@@ -31,25 +36,32 @@ class Holder:
 class Cursor:
     """Reads a log page by page. One that follows has no end, and waits through outages."""
 
-    def __init__(self, name: str, bookmark: str | int, timeout: float, is_following: bool) -> None:
+    def __init__(self, name: str, bookmark: str | int, is_following: bool) -> None:
         if str(bookmark).lower() == "next":
             raise ValueError("Reading begins only with the first iteration, so pass gate.bookmark(name) and not 'next'")
         self.is_done = False
         self._name = name
         self._bookmark = bookmark
-        self._timeout = timeout
         self._is_following = is_following
         self._block_ms = 0
         self._end = math.inf
 
-    def next_page(self) -> Operation[list[Record]]:
-        exchange = Exchange(math.inf, self._timeout / 3) if self._is_following else Exchange.within(self._timeout)
-        words = ("FG.READ", self._name, "BOOKMARK", self._bookmark, "COUNT", _PAGE_COUNT, "BLOCK", self._block_ms)
-        bookmark, next_offset, entries = yield from exchange.send(*words, block_ms=self._block_ms)
+    def next_page(self, pool: Pool) -> Operation[list[Record]]:
+        exchange = Exchange(pool, math.inf if self._is_following else None)
+        words = (self._name, "BOOKMARK", self._bookmark, "COUNT", _PAGE_COUNT, "BLOCK", self._block_ms)
+        try:
+            bookmark, next_offset, entries = yield from exchange.send("FG.READ", *words, block_ms=self._block_ms)
+        except LimitReached as limit:
+            if not self._is_following or limit.verdict != "OVERLOADED":
+                raise
+            self._block_ms = 0
+            yield Event(), monotonic() + _OVERLOAD_PAUSE
+            return []
         self._bookmark = bookmark.decode()
         records = [_record(*entry) for entry in entries]
         if self._is_following:
-            self._block_ms = BLOCK_MS
+            # A follower that is catching up goes through the window.
+            self._block_ms = 0 if records and records[-1].offset + 1 < next_offset else BLOCK_MS
         else:
             self._end = min(self._end, next_offset)
             self.is_done = not records or records[-1].offset + 1 >= self._end
@@ -60,23 +72,23 @@ def _record(offset: int, token: bytes, payload: bytes, bookmark: bytes, is_last:
     return Record(offset, int(token), payload, bookmark.decode(), bool(is_last))
 
 
-def ping(timeout: float) -> Operation[None]:
-    yield from Exchange.within(timeout).send("PING")
+def ping(pool: Pool) -> Operation[None]:
+    yield from Exchange(pool).send("PING")
 
 
-def bookmark(name: str, timeout: float) -> Operation[str]:
-    reply = yield from Exchange.within(timeout).send("FG.READ", name, "BOOKMARK", "next")
+def bookmark(pool: Pool, name: str) -> Operation[str]:
+    reply = yield from Exchange(pool).send("FG.READ", name, "BOOKMARK", "next")
     return str(reply[0].decode())
 
 
-def last(name: str, timeout: float) -> Operation[bytes | None]:
-    reply = yield from Exchange.within(timeout).send("FG.GET", name)
+def last(pool: Pool, name: str) -> Operation[bytes | None]:
+    reply = yield from Exchange(pool).send("FG.GET", name)
     return None if reply is None else bytes(reply[2])
 
 
-def holder(name: str, timeout: float) -> Operation[Holder | None]:
-    reply = yield from Exchange.within(timeout).send("FG.HOLDER", name)
+def holder(pool: Pool, name: str) -> Operation[Holder | None]:
+    reply = yield from Exchange(pool).send("FG.HOLDER", name)
     if reply is None:
         return None
-    fields: dict[bytes, Any] = reply if isinstance(reply, dict) else dict(zip(reply[::2], reply[1::2], strict=True))
+    fields: dict[bytes, Any] = dict(zip(reply[::2], reply[1::2], strict=True))
     return Holder(int(fields[b"token"]), fields[b"principal"].decode())

@@ -1,52 +1,63 @@
 """The synchronous API."""
 
 import inspect
-import threading
 from collections.abc import Callable, Iterator
+from contextlib import suppress
+from functools import partial
 
 from . import _reads
-from ._errors import InDoubt, LockLost
-from ._exchange import T
-from ._lease import Lease, LockView, Payload
-from ._locks import Locks, ProcessLocks
-from ._pool import Pool
+from ._client import Call, Clients
+from ._errors import GateClosed, InDoubt, LockLost
+from ._held import BaseHeldLock, Payload
+from ._native import active_gevent, call_back
 from ._reads import Cursor, Holder, Record
+from ._request import LockRequest
+from ._tasks import Operation, T
 from ._url import parse
 
 
-class HeldLock(LockView):
+class HeldLock(BaseHeldLock):
     """A lock that is renewed in the background until it is released or lost. Thread-safe."""
-
-    def __init__(self, lease: Lease, locks: Locks, pool: Pool) -> None:
-        super().__init__(lease)
-        self._locks = locks
-        self._pool = pool
-        self._writing = threading.Lock()
 
     def write(self, payload: Payload, *more: Payload, if_next: int | None = None) -> int:
         """Appends all payloads exactly once, or none, and returns the first one's offset.
 
         Raises `OffsetMismatch` unless that offset is `if_next`, and `LockLost` once the lock is lost.
         """
-        # A forked process may have inherited the mutex in its locked state.
-        with threading.Lock() if self._lease.is_inherited else self._writing:
-            return self._pool.run(self._lease.append((payload, *more), if_next))
+        return self._client.run(self._append((payload, *more), if_next))
+
+    def trim(self, before: int) -> None:
+        """Gives up the records below an offset. It raises what `write` raises."""
+        self._client.run(self._trim(before))
+
+    def delete(self) -> None:
+        """Deletes the log. The lock stays, and the next record gets offset 0. It raises what `write` raises."""
+        self._client.run(self._delete())
+
+    def extend(self, ttl: float) -> None:
+        """Makes a lock with `renew=False` last at least `ttl` from now. Raises `LockLost` if it has ended."""
+        self._client.run(self._extend(ttl))
 
     def on_lost(self, callback: Callable[[LockLost], object]) -> None:
-        """Calls back once, on a new thread, if the lock is lost before it is released."""
+        """Calls back once, on another thread or greenlet, if the lock is lost before it is released."""
         _refuse_coroutine(callback)
-        self._lease.on_lost(lambda loss: threading.Thread(target=callback, args=(loss,), daemon=True).start())
+        if gevent := active_gevent():
+            self._listen(partial(gevent.get_hub().loop.run_callback_threadsafe, gevent.spawn, callback))
+        else:
+            self._listen(lambda loss: call_back(partial(callback, loss)))
 
     def release(self) -> None:
         """Releases the lock. Raises `LockLost` if it was lost, and neither a write nor `is_held` has shown that."""
         self.__exit__(None)
 
     def __enter__(self) -> "HeldLock":
-        self._lease.check_open()
+        self._enter()
         return self
 
     def __exit__(self, failure: type[BaseException] | None, *_: object) -> None:
-        self._pool.run(self._locks.release(self._lease, failure is not None))
+        with suppress(GateClosed):
+            self._client.run(self._release())
+        self._raise_unseen_loss(failure is not None)
 
 
 class Gate:
@@ -54,25 +65,35 @@ class Gate:
 
     def __init__(self, url: str | None = None) -> None:
         """Creates a gate that connects at its first use."""
-        settings = parse(url)
-        self._timeout = settings.timeout
-        self._pool = Pool(settings)
-        self._locks = ProcessLocks(settings)
+        self._clients = Clients(parse(url))
 
-    def lock(self, name: str, *, ttl: float | None = None, timeout: float | None = None) -> HeldLock:
+    def lock(
+        self,
+        name: str,
+        *,
+        ttl: float | None = None,
+        timeout: float | None = None,
+        minimum_hold: float = 0,
+        renew: bool = True,
+    ) -> HeldLock:
         """Waits for a lock, and fences its earlier holders. It is not reentrant.
 
         Raises `LockTaken` after `timeout`, which may be 0. Without one, it also waits through outages.
+        The lock stays taken for `minimum_hold`, even if it is released earlier. Without `renew`, it ends after `ttl`.
         """
-        locks = self._locks.get()
-        return HeldLock(self._pool.run(locks.acquire(name, ttl, timeout)), locks, self._pool)
+        ttl = self._clients.settings.ttl_or_default(ttl)
+        return self._acquire(LockRequest(name, ttl, timeout, minimum_hold, renew))
+
+    def _acquire(self, request: LockRequest) -> HeldLock:
+        client = self._clients.get()
+        return HeldLock(client.run(Call(client.locks.acquire(request), undo=client.locks.discard)), client)
 
     def lead(self, name: str, job: Callable[[HeldLock], T], *, ttl: float | None = None) -> T:
         """Runs a job as the leader of an election, and returns its result. It starts again if it loses the lock."""
         _refuse_coroutine(job)
+        ttl = self._clients.settings.ttl_or_default(ttl)
         while True:
-            with self.lock(name, ttl=ttl) as held:
-                held._lease.is_loss_seen = True
+            with self._acquire(LockRequest(name, ttl, is_leader=True)) as held:
                 try:
                     result = job(held)
                 except (LockLost, InDoubt):
@@ -83,32 +104,40 @@ class Gate:
 
     def read(self, name: str, bookmark: str | int = "start") -> Iterator[Record]:
         """Yields the records up to now: after a bookmark, from an offset, or from the `"first"` that remains."""
-        return self._records(Cursor(name, bookmark, self._timeout, is_following=False))
+        return self._records(Cursor(name, bookmark, is_following=False))
 
     def follow(self, name: str, bookmark: str | int = "start") -> Iterator[Record]:
         """Like `read`, but then yields each new record. It waits through outages."""
-        return self._records(Cursor(name, bookmark, self._timeout, is_following=True))
+        return self._records(Cursor(name, bookmark, is_following=True))
 
     def _records(self, cursor: Cursor) -> Iterator[Record]:
         while not cursor.is_done:
-            yield from self._pool.run(cursor.next_page())
+            yield from self._query(cursor.next_page)
 
     def bookmark(self, name: str) -> str:
         """Returns the bookmark after the newest record."""
-        return self._pool.run(_reads.bookmark(name, self._timeout))
+        return self._query(_reads.bookmark, name)
 
     def last(self, name: str) -> bytes | None:
         """Returns the newest record's payload, or None."""
-        return self._pool.run(_reads.last(name, self._timeout))
+        return self._query(_reads.last, name)
 
     def holder(self, name: str) -> Holder | None:
         """Returns who holds a lock or leads an election, or None."""
-        return self._pool.run(_reads.holder(name, self._timeout))
+        return self._query(_reads.holder, name)
+
+    def _query(self, operation: Callable[..., Operation[T]], *arguments: object) -> T:
+        client = self._clients.get()
+        return client.run(client.query(operation, *arguments))
 
     def close(self) -> None:
-        """Releases this process's locks, and disconnects. Calls that are waiting raise `RuntimeError`."""
-        self._pool.close()
-        self._locks.get().close()
+        """Releases this process's locks, and disconnects. Calls that are waiting raise `RuntimeError`.
+
+        A `with` block or a leader's job loses its lock, but nobody else gets it until that ends, for at most one TTL.
+        """
+        if client := self._clients.close():
+            with suppress(GateClosed):
+                client.run(Call(client.locks.close(), is_shielded=True))
 
     def __enter__(self) -> "Gate":
         return self
@@ -125,5 +154,9 @@ def _refuse_coroutine(function: object) -> None:
 def connect(url: str | None = None) -> Gate:
     """Returns a gate once a proxy has responded. The default is `FENCEGATE_URL`, or else the proxy on this host."""
     gate = Gate(url)
-    gate._pool.run(_reads.ping(gate._timeout))
+    try:
+        gate._query(_reads.ping)
+    except BaseException:
+        gate.close()
+        raise
     return gate

@@ -4,26 +4,29 @@ import os
 import random
 import re
 from dataclasses import dataclass
-from pathlib import Path
 from urllib.parse import unquote
 
+from ._durations import milliseconds
 from ._login import Login
+from ._tls import Tls
 
 _SYNTAX = "fencegate+tls://[name:secret@]host[:port][,host[:port]...][?parameter=value&...], or fencegate+tcp://"
 _URL = re.compile(r"fencegate\+(tcp|tls)://(?:([^:@]*):([^?]*)@)?([^/?@]+)/?(?:\?(.*))?")
 _HOST = re.compile(r"(?:\[([\w:.%]+)\]|([\w.-]+))(?::(\d{1,5}))?")
 _TLS_PARAMETERS = ("ca", "cert", "key")
 _PARAMETERS = ("ttl", "timeout", "credentials", "order", *_TLS_PARAMETERS)
-_UNITS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600}
 
 
 @dataclass(frozen=True)
 class Settings:
     hosts: list[tuple[str, int]]
     login: Login | None
-    tls_files: dict[str, str] | None
+    tls: Tls | None
     ttl: float
     timeout: float
+
+    def ttl_or_default(self, ttl: float | None) -> float:
+        return self.ttl if ttl is None else ttl
 
 
 def parse(url: str | None) -> Settings:
@@ -46,15 +49,13 @@ def parse(url: str | None) -> Settings:
     files = {key: parameters[key] for key in _TLS_PARAMETERS if key in parameters}
     if files and scheme == "tcp":
         raise ValueError(f"The URL parameter {next(iter(files))} needs fencegate+tls://")
-    for file in files.values():
-        Path(file).open("rb").close()
     if name is not None and "credentials" in parameters:
         raise ValueError("The URL has both name:secret@ and credentials")
     login = None if name is None else Login(unquote(name), unquote(secret))
     return Settings(
         hosts=_ordered([_host(host) for host in hosts.split(",")], parameters.get("order", "random")),
         login=Login.read(parameters["credentials"]) if "credentials" in parameters else login,
-        tls_files=files if scheme == "tls" else None,
+        tls=Tls(files) if scheme == "tls" else None,
         ttl=_seconds("ttl", parameters.get("ttl", "30s"), 0.05),
         timeout=_seconds("timeout", parameters.get("timeout", "10s"), 0.1),
     )
@@ -75,8 +76,9 @@ def _host(text: str) -> tuple[str, int]:
 
 
 def _seconds(key: str, text: str, least: float) -> float:
-    match = re.fullmatch(r"(\d{1,9})(ms|s|m|h)", text)
-    seconds = int(match[1]) * _UNITS[match[2]] if match else 0
+    seconds = (milliseconds(text) or 0) / 1000
     if not least <= seconds <= 86400:
-        raise ValueError(f"The URL parameter {key} must be {least * 1000:.0f}ms to 24h, with the unit ms, s, m or h")
+        raise ValueError(
+            f"The URL parameter {key} must be a duration like 500ms, 30s or 1h30m, from {least * 1000:.0f}ms to 24h"
+        )
     return seconds

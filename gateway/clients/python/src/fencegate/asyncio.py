@@ -6,17 +6,17 @@ async with fencegate.asyncio.connect(url) as gate, gate.lock("orders") as held:
 
 import asyncio
 import inspect
-import weakref
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
 
 from . import _reads
-from ._errors import InDoubt, LockLost
-from ._exchange import T
-from ._lease import Lease, LockView, Payload
-from ._locks import Locks, ProcessLocks
-from ._pool import AsyncPool
+from ._client import Call, Client, Clients
+from ._errors import GateClosed, InDoubt, LockLost
+from ._held import BaseHeldLock, Payload
+from ._lease import Lease
 from ._reads import Cursor, Holder, Record
+from ._request import LockRequest
+from ._tasks import Operation, T
 from ._url import parse
 
 __all__ = ["Gate", "HeldLock", "connect"]
@@ -24,21 +24,29 @@ __all__ = ["Gate", "HeldLock", "connect"]
 _callbacks: set["asyncio.Task[None]"] = set()  # The event loop holds its tasks only weakly.
 
 
-class HeldLock(LockView):
+class HeldLock(BaseHeldLock):
     """A lock that is renewed in the background until it is released, lost or garbage collected."""
 
-    def __init__(self, lease: Lease, locks: Locks, pool: AsyncPool) -> None:
-        super().__init__(lease)
-        self._locks = locks
-        self._pool = pool
-        self._writing = asyncio.Lock()
+    def __init__(self, lease: Lease, client: Client) -> None:
+        super().__init__(lease, client)
         # A task may be cancelled just as its acquire returns, and its result is then dropped.
-        lease.is_owned = weakref.ref(self)
+        lease.ends_with_owner = True
 
     async def write(self, payload: Payload, *more: Payload, if_next: int | None = None) -> int:
         """Like `fencegate.HeldLock.write`. Cancelling a write that was sent loses the lock, as it may be stored."""
-        async with self._writing:
-            return await self._pool.run(self._lease.append((payload, *more), if_next))
+        return await self._client.run_async(self._append((payload, *more), if_next))
+
+    async def trim(self, before: int) -> None:
+        """Gives up the records below an offset. It raises what `write` raises."""
+        await self._client.run_async(self._trim(before))
+
+    async def delete(self) -> None:
+        """Deletes the log. The lock stays, and the next record gets offset 0. It raises what `write` raises."""
+        await self._client.run_async(self._delete())
+
+    async def extend(self, ttl: float) -> None:
+        """Makes a lock with `renew=False` last at least `ttl` from now. Raises `LockLost` if it has ended."""
+        await self._client.run_async(self._extend(ttl))
 
     def on_lost(self, callback: Callable[[LockLost], object]) -> None:
         """Calls back once, on the running event loop, if the lock is lost before it is released. It may be async."""
@@ -56,37 +64,49 @@ class HeldLock(LockView):
             with suppress(RuntimeError):  # The loop is closed.
                 loop.call_soon_threadsafe(start, loss)
 
-        self._lease.on_lost(schedule)
+        self._listen(schedule)
 
     async def release(self) -> None:
         """Releases the lock. Raises `LockLost` if it was lost, and neither a write nor `is_held` has shown that."""
         await self.__aexit__(None)
 
     async def __aenter__(self) -> "HeldLock":
-        self._lease.check_open()
+        self._enter()
         return self
 
     async def __aexit__(self, failure: type[BaseException] | None, *_: object) -> None:
-        await self._pool.run(self._locks.release(self._lease, failure is not None))
+        with suppress(GateClosed):
+            await self._client.run_async(self._release())
+        self._raise_unseen_loss(failure is not None)
 
 
 class Gate:
-    """Like `fencegate.Gate`, for one event loop at a time."""
+    """Like `fencegate.Gate`. Any number of event loops and threads may share it."""
 
     def __init__(self, url: str | None = None) -> None:
         """Creates a gate that connects at its first use."""
-        settings = parse(url)
-        self._timeout = settings.timeout
-        self._pool = AsyncPool(settings)
-        self._locks = ProcessLocks(settings)
+        self._clients = Clients(parse(url))
 
-    async def acquire(self, name: str, *, ttl: float | None = None, timeout: float | None = None) -> HeldLock:
+    async def acquire(
+        self,
+        name: str,
+        *,
+        ttl: float | None = None,
+        timeout: float | None = None,
+        minimum_hold: float = 0,
+        renew: bool = True,
+    ) -> HeldLock:
         """Waits for a lock, and fences its earlier holders. It is not reentrant.
 
         Raises `LockTaken` after `timeout`, which may be 0. Without one, it also waits through outages.
+        The lock stays taken for `minimum_hold`, even if it is released earlier. Without `renew`, it ends after `ttl`.
         """
-        locks = self._locks.get()
-        return HeldLock(await self._pool.run(locks.acquire(name, ttl, timeout)), locks, self._pool)
+        ttl = self._clients.settings.ttl_or_default(ttl)
+        return await self._acquire(LockRequest(name, ttl, timeout, minimum_hold, renew))
+
+    async def _acquire(self, request: LockRequest) -> HeldLock:
+        client = self._clients.get()
+        return HeldLock(await client.run_async(Call(client.locks.acquire(request), undo=client.locks.discard)), client)
 
     @asynccontextmanager
     async def lock(
@@ -95,16 +115,18 @@ class Gate:
         *,
         ttl: float | None = None,
         timeout: float | None = None,
+        minimum_hold: float = 0,
+        renew: bool = True,
     ) -> AsyncIterator[HeldLock]:
         """Holds a lock for an `async with` block. The arguments are those of `acquire`."""
-        async with await self.acquire(name, ttl=ttl, timeout=timeout) as held:
+        async with await self.acquire(name, ttl=ttl, timeout=timeout, minimum_hold=minimum_hold, renew=renew) as held:
             yield held
 
     async def lead(self, name: str, job: Callable[[HeldLock], Awaitable[T]], *, ttl: float | None = None) -> T:
         """Runs a job as the leader, and returns its result. If it loses the lock, it is cancelled and starts again."""
+        ttl = self._clients.settings.ttl_or_default(ttl)
         while True:
-            async with self.lock(name, ttl=ttl) as held:
-                held._lease.is_loss_seen = True
+            async with await self._acquire(LockRequest(name, ttl, is_leader=True)) as held:
                 task = await _run_until_lost(job(held), held)
                 if not held._lease.loss():
                     return task.result()
@@ -113,47 +135,56 @@ class Gate:
 
     def read(self, name: str, bookmark: str | int = "start") -> AsyncIterator[Record]:
         """Yields the records up to now: after a bookmark, from an offset, or from the `"first"` that remains."""
-        return self._records(Cursor(name, bookmark, self._timeout, is_following=False))
+        return self._records(Cursor(name, bookmark, is_following=False))
 
     def follow(self, name: str, bookmark: str | int = "start") -> AsyncIterator[Record]:
         """Like `read`, but then yields each new record. It waits through outages."""
-        return self._records(Cursor(name, bookmark, self._timeout, is_following=True))
+        return self._records(Cursor(name, bookmark, is_following=True))
 
     async def _records(self, cursor: Cursor) -> AsyncIterator[Record]:
         while not cursor.is_done:
-            for record in await self._pool.run(cursor.next_page()):
+            for record in await self._query(cursor.next_page):
                 yield record
 
     async def bookmark(self, name: str) -> str:
         """Returns the bookmark after the newest record."""
-        return await self._pool.run(_reads.bookmark(name, self._timeout))
+        return await self._query(_reads.bookmark, name)
 
     async def last(self, name: str) -> bytes | None:
         """Returns the newest record's payload, or None."""
-        return await self._pool.run(_reads.last(name, self._timeout))
+        return await self._query(_reads.last, name)
 
     async def holder(self, name: str) -> Holder | None:
         """Returns who holds a lock or leads an election, or None."""
-        return await self._pool.run(_reads.holder(name, self._timeout))
+        return await self._query(_reads.holder, name)
+
+    async def _query(self, operation: Callable[..., Operation[T]], *arguments: object) -> T:
+        client = self._clients.get()
+        return await client.run_async(client.query(operation, *arguments))
 
     async def close(self) -> None:
-        """Releases this process's locks, and disconnects. Calls that are waiting raise `RuntimeError`."""
-        try:
-            await self._pool.close()
-        finally:
-            await asyncio.to_thread(self._locks.get().close)
+        """Releases this process's locks, and disconnects. Calls that are waiting raise `RuntimeError`.
+
+        A `with` block or a leader's job loses its lock, but nobody else gets it until that ends, for at most one TTL.
+        """
+        if client := self._clients.close():
+            with suppress(GateClosed):
+                await client.run_async(Call(client.locks.close(), is_shielded=True))
 
 
 async def _run_until_lost(job: Awaitable[T], held: HeldLock) -> "asyncio.Future[T]":
     """Returns the job's task once it has ended. The caller's cancellation is passed on, and awaited."""
     task = asyncio.ensure_future(job)
     held.on_lost(lambda _: task.cancel())
-    try:
-        await asyncio.wait([task])
-    except asyncio.CancelledError:
-        task.cancel()
-        await asyncio.wait([task])
-        raise
+    cancellation = None
+    while not task.done():
+        try:
+            await asyncio.wait([task])
+        except asyncio.CancelledError as cancelled:
+            cancellation = cancelled
+            task.cancel()
+    if cancellation:
+        raise cancellation
     return task
 
 
@@ -162,7 +193,7 @@ async def connect(url: str | None = None) -> AsyncIterator[Gate]:
     """Gives a gate to an `async with` block once a proxy has responded. The default URL is `fencegate.connect`'s."""
     gate = Gate(url)
     try:
-        await gate._pool.run(_reads.ping(gate._timeout))
+        await gate._query(_reads.ping)
         yield gate
     finally:
         await gate.close()

@@ -46,9 +46,9 @@ final class Holders {
 
     /** Returns why the Python application cannot run here, or null if it can. */
     static String obstacle(final String interpreter) {
-        return Shell.tryRun(interpreter, "-c", "import redis; assert redis.VERSION >= (5,)")
+        return Shell.tryRun(interpreter, "-c", "import sys; assert sys.version_info >= (3, 10)")
                 ? null
-                : "the steps from slow-disk on need a Python with redis-py 5 or newer: --python " + interpreter;
+                : "the steps from slow-disk on need Python 3.10 or newer: --python " + interpreter;
     }
 
     boolean areStarted() {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
                     + " restarted, and the quorum is lost. Then each host's disk is slow, hangs and is full, and a secret"
                     + " is rotated, while a Java and a Python client must keep their locks. Checks fencegate status at"
                     + " each step, the history and all journals. Needs root, openssl, nftables, iproute2, cc, and"
-                    + " Python with redis-py."
+                    + " Python 3.10 or newer."
         },
         footer = {
             "",
@@ -57,7 +57,7 @@ public final class HostsCommand extends IsolatedCommand {
             names = "--python",
             paramLabel = "PROGRAM",
             defaultValue = "python3",
-            description = "A Python that has redis-py; default: ${DEFAULT-VALUE}.")
+            description = "Python 3.10 or newer; default: ${DEFAULT-VALUE}.")
     private String python;
 
     @Option(names = "--keep", paramLabel = "DIR", description = "Save the logs and disks in this new directory.")

@@ -1,0 +1,197 @@
+"""Gets leases, and cancels the acquires that end without one."""
+
+import itertools
+import logging
+import math
+import secrets
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
+from time import monotonic
+
+from ._errors import FencegateError, LockTaken, Unreachable
+from ._exchange import POLL_MS, Exchange
+from ._lease import Lease
+from ._native import Job, log
+from ._pool import BLOCK_MS, Pool
+from ._request import TIME_MAX, LockRequest
+from ._resp import Word
+from ._tasks import Operation, Semaphore
+
+_GRACE = 1  # How long a timed acquire awaits the verdict after its time has passed.
+_STARTS_AGAIN = frozenset({"LEASE_LOST", "STALE_TOKEN", "WAIT_CANCELLED", "REQUEST_TOO_OLD"})
+_STARTS_MAX = 3
+_ACQUIRES_PER_NAME_MAX = 32  # Each takes an ID, so further ones wait here.
+_BURST_MIN = 32  # With more acquires in progress, a new one goes through the window before it blocks.
+
+
+class _Ids:
+    """Lends request IDs. The sequencer tracks a limited number, and gives one lease to all acquires of a name with one.
+
+    So an ID is reused, but for the same name only after the end of that lease and of its commands is certain.
+    """
+
+    def __init__(self) -> None:
+        self._prefix = secrets.token_hex(16)
+        self._lent: dict[str, set[int]] = {}
+
+    def take(self, name: str) -> tuple[str, Job]:
+        lent = self._lent.setdefault(name, set())
+        index = next(index for index in itertools.count() if index not in lent)
+        lent.add(index)
+        return f"{self._prefix}-{index}", partial(self._give_back, self._lent, name, index)
+
+    def retire(self, request_id: str) -> None:
+        """Changes all IDs. A delayed copy of an acquire is harmless only until later commands evict its response."""
+        if request_id.startswith(self._prefix):
+            self._prefix, self._lent = secrets.token_hex(16), {}
+
+    def _give_back(self, lent_by_name: dict[str, set[int]], name: str, index: int) -> None:
+        lent = lent_by_name.get(name, set())
+        lent.discard(index)
+        if not lent:
+            lent_by_name.pop(name, None)
+
+
+class Acquirer:
+    """Runs on the reactor."""
+
+    def __init__(self, pool: Pool, clean_up: Callable[[Operation[None]], object]) -> None:
+        self._pool = pool
+        self._clean_up = clean_up
+        self._ids = _Ids()
+        self._serials = itertools.count()
+        self._queues: dict[tuple[str, bool], Semaphore] = {}
+        self._running = 0
+        self._outage_until = 0.0
+
+    def acquire(self, request: LockRequest) -> Operation[tuple[Lease, Job]]:
+        """Returns the lease, and the function to call once it has ended for certain."""
+        is_try = request.timeout == 0
+        end = math.inf if request.timeout is None else request.called_at + request.timeout
+        exchange = Exchange(self._pool, None if is_try else end + _GRACE, self._short_attempt(request))
+        lane = self._pool.lanes["FG.ACQUIRE"]
+        key = (request.name, is_try)
+        queue = self._queues.setdefault(key, Semaphore(_ACQUIRES_PER_NAME_MAX))
+        is_admitted = False
+        try:
+            if is_try:
+                yield from exchange.enter(queue, lane)
+            elif not (yield from queue.acquire(lambda: end)):
+                if not lane.is_responsive:
+                    raise Unreachable("UNREACHABLE", f"Earlier acquires have no reply: resource={request.name}")
+                raise _taken(request)
+            is_admitted = True
+            self._running += 1
+            return (yield from self._acquire_with_id(exchange, request, end))
+        finally:
+            if is_admitted:
+                self._running -= 1
+                queue.release()
+            if not queue.holders:
+                self._queues.pop(key, None)
+
+    def _short_attempt(self, request: LockRequest) -> float | None:
+        """Splits a short wait among the proxies, so that a silent one does not use all of it."""
+        pool = self._pool
+        if request.timeout and request.timeout < pool.timeout and pool.proxy_count > 1:
+            return min(max(request.timeout / pool.proxy_count, _GRACE), pool.timeout / 3)
+        return None
+
+    def _acquire_with_id(self, exchange: Exchange, request: LockRequest, end: float) -> Operation[tuple[Lease, Job]]:
+        request_id, give_back = self._ids.take(request.name)
+        failures = 0
+        is_refused = False
+        try:
+            while True:
+                identity = ("ID", request_id, "SERIAL", next(self._serials))
+                started_at = monotonic()
+                wait = min(max(end - started_at, 0), TIME_MAX)
+                try:
+                    if lease := (yield from self._await_grant(exchange, request, wait, identity)):
+                        return lease, give_back
+                except FencegateError as error:
+                    # Only failures in quick succession count, so that a standby outlasts any number of outages.
+                    failures = failures + 1 if monotonic() - started_at < self._pool.timeout else 1
+                    if error.verdict not in _STARTS_AGAIN or failures == _STARTS_MAX:
+                        raise
+                    continue
+                if wait < TIME_MAX:
+                    is_refused = not failures
+                    raise _taken(request)
+        except Exception:
+            if is_refused or not exchange.sent_at:
+                give_back()
+            else:
+                self._clean_up(self._cancel(request.name, identity, give_back))
+            raise
+        finally:
+            if exchange.in_doubt:
+                self._ids.retire(request_id)
+
+    def _await_grant(
+        self, exchange: Exchange, request: LockRequest, wait: float, identity: tuple[Word, ...]
+    ) -> Operation[Lease | None]:
+        """Returns None if the sequencer has refused it. After `LockTaken`, the acquire must be cancelled."""
+        arguments = (request.name, round(request.first_ttl * 1000), "WAIT", math.ceil(wait * 1000), *identity)
+        block_end = exchange.deadline - _GRACE / 2
+        polls_first = not wait or self._running > _BURST_MIN or self._short_attempt(request)
+        block_ms = POLL_MS if polls_first else BLOCK_MS
+        while True:
+            block_ms = math.ceil(max(min(block_ms, (block_end - monotonic()) * 1000), POLL_MS))
+            reply = yield from exchange.send("FG.ACQUIRE", *arguments, "BLOCK", block_ms, block_ms=block_ms)
+            if not isinstance(reply, int):  # Otherwise it is the position in the queue.
+                break
+            if monotonic() >= block_end:
+                raise _taken(request)
+            block_ms = BLOCK_MS
+        if reply is None:
+            return None
+        lease = Lease(self._pool, request, reply, exchange.sent_at)
+        if request.timeout == 0 and request.minimum_hold:
+            yield from self._check_tick(lease)
+        # Without renewals, the time in the queue would be missing from the TTL for good.
+        renew_at = lease.renew_at if request.renew else exchange.sent_at + request.ttl / 100
+        if monotonic() >= renew_at:
+            yield from lease.renew(exchange.deadline)
+        return lease
+
+    def _check_tick(self, lease: Lease) -> Operation[None]:
+        """Refuses a grant that came so late that another host has, or may have, run this tick of a scheduled job."""
+        request = lease.request
+        delay = monotonic() - request.called_at
+        if delay <= request.minimum_hold / 10:
+            return
+        last_end = None
+        with suppress(FencegateError):  # A proxy of an earlier release lacks the command.
+            last_end = yield from Exchange(self._pool).send("FG.LASTEND", lease.ticket)
+        if last_end:
+            ago_ms, is_exact = last_end
+            if ago_ms / 1000 >= monotonic() - request.called_at:
+                return
+            if is_exact:
+                raise _taken(request)
+        if delay > max(request.minimum_hold / 2, 0.1 if last_end else 1):
+            raise Unreachable(
+                "UNREACHABLE",
+                f"The lock was granted so late that another host may have run this tick: resource={request.name}"
+                f" delay={delay:.3f}. A minimum hold time of twice the URL's timeout avoids this.",
+            )
+
+    def _cancel(self, name: str, identity: tuple[Word, ...], give_back: Job) -> Operation[None]:
+        exchange = Exchange(self._pool)
+        try:
+            # In an outage each attempt would use up an ID. A lease that nobody cancels expires.
+            if monotonic() >= self._outage_until or self._pool.lanes["FG.ACQUIRE"].is_responsive:
+                yield from exchange.send("FG.CANCEL", name, *identity)
+        except FencegateError as error:
+            log(logging.INFO, "An acquire was not cancelled: resource=%s cause=%s", name, error)
+            if isinstance(error, Unreachable):
+                self._outage_until = monotonic() + self._pool.timeout
+        # A delayed copy of the cancellation could release a later lease.
+        if not exchange.was_repeated:
+            give_back()
+
+
+def _taken(request: LockRequest) -> LockTaken:
+    return LockTaken("WAIT_TIMED_OUT" if request.timeout else "DENIED", f"The lock is taken: resource={request.name}")

@@ -1,0 +1,220 @@
+"""One connection to a proxy: its handshake, and the commands that await their replies."""
+
+import _socket
+from functools import partial
+from time import monotonic
+from typing import Any
+
+from ._errors import FencegateError, InDoubt, LoginRefused, Unreachable
+from ._native import run_aside
+from ._reactor import Reactor
+from ._resp import Parser, encode
+from ._tasks import Event
+from ._tls import TlsSession
+from ._url import Settings
+
+_READ_LENGTH = 64 * 1024
+_PING = encode(["PING"])
+
+
+class Reply(Event):
+    value: Any = None  # It may be an error.
+
+
+class Connection:
+    """Runs on the reactor. With a proxy that lacks `FG.MULTIPLEX`, it must get one command at a time."""
+
+    def __init__(self, reactor: Reactor, settings: Settings, address: tuple[str, int]) -> None:
+        self.settled = Event()  # It is ready, or has failed.
+        self.failure: FencegateError | None = None
+        self.failed_at = 0.0
+        self.is_multiplexed = False
+        self.received_at = monotonic()
+        self.backlog_length = 0  # Of the requests without a reply that a slow link may still be carrying.
+        self.backlog_moved_at = 0.0
+        self.round_trip = 0.0  # Of the handshake's last step.
+        self.users = 0
+        self._busy_since = 0.0
+        self.parser = Parser()
+        self._reactor = reactor
+        self._settings = settings
+        self._address = address
+        self._socket: _socket.socket | None = None
+        self._tls: TlsSession | None = None
+        self._secret = ""
+        self._is_logging_in = settings.login is not None
+        self._requests: list[bytes] = []
+        self._output = bytearray()
+        self._is_congested = False
+        self._next_number = 0
+        self._pending: dict[int, tuple[Reply, int]] = {}
+        self._probe: Reply | None = None
+        run_aside(self._connect)
+
+    @property
+    def is_busy(self) -> bool:
+        return bool(self._pending)
+
+    def silence(self) -> float:
+        """Returns for how long the proxy has sent nothing, although it owes a reply."""
+        is_owed = self.is_busy or not self.settled.is_set
+        return monotonic() - max(self.received_at, self._busy_since) if is_owed else 0
+
+    def send(self, request: bytes, *, may_be_large: bool = False) -> Reply:
+        length = len(request) if may_be_large else 0
+        if not self.is_busy:
+            self._busy_since = monotonic()
+        reply = Reply()
+        self._pending[self._next_number] = (reply, length)
+        self._next_number += 1
+        self.backlog_length += length
+        self._write(request)
+        return reply
+
+    def probe(self) -> None:
+        """Makes a live proxy send something. The commands that are late together share one probe."""
+        if self._probe is None or self._probe.is_set:
+            self._probe = self.send(_PING)
+
+    def describe(self, cause: object) -> str:
+        return f"No reply from the proxy: host={self._address[0]} port={self._address[1]} cause={cause}"
+
+    def close(self, cause: object = "closed by the client") -> None:
+        self._fail(Unreachable("UNREACHABLE", self.describe(cause)))
+
+    def _fail(self, failure: FencegateError) -> None:
+        if self.failure:
+            return
+        self.failure, self.failed_at = failure, monotonic()
+        self.settled.set()
+        if self._socket:
+            self._reactor.close_socket(self._socket)
+            self._socket = None
+        for reply, _ in self._pending.values():
+            reply.value = InDoubt("IN_DOUBT", failure.message)
+            reply.set()
+        self._pending.clear()
+
+    def _connect(self) -> None:
+        """Runs on a thread of its own, because a name server or a file may be slow."""
+        settings = self._settings
+        try:
+            secret = settings.login.next_secret() if settings.login else ""
+            tls = settings.tls.start_session(self._address[0]) if settings.tls else None
+            stream = _open_socket(self._address, settings.timeout / 3)
+        except (OSError, ValueError) as failure:
+            self._reactor.post(partial(self.close, str(failure)))
+            return
+        if not self._reactor.post(partial(self._on_connected, stream, tls, secret)):
+            stream.close()
+
+    def _on_connected(self, stream: _socket.socket, tls: TlsSession | None, secret: str) -> None:
+        if self.failure:
+            stream.close()
+            return
+        self._socket, self._tls, self._secret = stream, tls, secret
+        self.received_at = monotonic()
+        self._reactor.watch(stream, self._on_ready)
+        if login := self._settings.login:
+            self._write(encode(["AUTH", login.name, secret]))
+        self._write(encode(["FG.MULTIPLEX"]))
+
+    def _write(self, request: bytes) -> None:
+        if not self._requests:
+            self._reactor.deferred.append(self._flush)
+        self._requests.append(request)
+
+    def _flush(self) -> None:
+        data = b"".join(self._requests)
+        self._requests.clear()
+        if not self._socket:
+            return
+        try:
+            self._output += self._tls.encrypt(data) if self._tls else data
+            if self._output:
+                del self._output[: self._socket.send(self._output)]
+        except BlockingIOError:
+            pass
+        except OSError as failure:
+            self.close(failure)
+            return
+        if self._is_congested != bool(self._output):
+            self._is_congested = bool(self._output)
+            self._reactor.watch(self._socket, self._on_ready, has_output=self._is_congested)
+
+    def _on_ready(self) -> None:
+        try:
+            self._receive()
+        except BlockingIOError:
+            pass
+        except (OSError, ValueError) as failure:
+            self.close(failure)
+        if self._is_congested or not self.settled.is_set:
+            self._flush()
+
+    def _receive(self) -> None:
+        data = self._socket.recv(_READ_LENGTH) if self._socket else b""
+        plain = self._tls.decrypt(data) if self._tls else data
+        for value in self.parser.feed(plain):
+            if self.settled.is_set:
+                self._on_reply(value)
+            else:
+                self._on_handshake_reply(value)
+        if not data or (self._tls and self._tls.is_closed):
+            self.close("closed by the proxy")
+        else:
+            self.received_at = monotonic()
+
+    def _on_handshake_reply(self, value: Any) -> None:
+        self.round_trip = max(self.round_trip, monotonic() - self.received_at)
+        if isinstance(value, FencegateError) and (self._is_logging_in or value.verdict != "ERR"):
+            self._fail(self._on_login_refused(value) if isinstance(value, LoginRefused) else value)
+        elif self._is_logging_in and self._settings.login:
+            self._is_logging_in = False
+            self._settings.login.on_accepted(self._secret)
+        else:
+            self.is_multiplexed = value == b"OK"
+            self.settled.set()
+
+    def _on_reply(self, value: Any) -> None:
+        number = None if self.is_multiplexed else self._next_number - 1
+        if self.is_multiplexed and isinstance(value, list):
+            number, value = value
+        if not isinstance(number, int) or number not in self._pending:
+            self.close(value if isinstance(value, FencegateError) else "an unexpected reply")
+            return
+        reply, length = self._pending.pop(number)
+        if length:
+            self.backlog_length -= length
+            self.backlog_moved_at = monotonic()
+        reply.value = self._on_login_refused(value) if isinstance(value, LoginRefused) else value
+        reply.set()
+
+    def _on_login_refused(self, refusal: LoginRefused) -> FencegateError:
+        login = self._settings.login
+        if login and login.on_refused(self._secret):
+            return Unreachable("UNREACHABLE", f"The login is no longer accepted: name={login.name} cause={refusal}")
+        if refusal.verdict == "NOAUTH":
+            return LoginRefused("NOAUTH", "The proxy requires a login. Add credentials=FILE to the URL.")
+        return refusal
+
+
+def _open_socket(address: tuple[str, int], timeout: float) -> _socket.socket:
+    """Uses the module `_socket`, which gevent does not patch. The addresses of a name share the timeout."""
+    candidates = _socket.getaddrinfo(*address, 0, _socket.SOCK_STREAM)
+    cause = "the name has no address"
+    for family, kind, protocol, _, target in candidates:
+        stream = None
+        try:
+            stream = _socket.socket(family, kind, protocol)
+            stream.settimeout(timeout / min(len(candidates), 3))
+            stream.connect(target)
+            stream.setblocking(False)
+            stream.setsockopt(_socket.IPPROTO_TCP, _socket.TCP_NODELAY, 1)
+            stream.setsockopt(_socket.SOL_SOCKET, _socket.SO_KEEPALIVE, 1)
+            return stream
+        except OSError as failure:
+            cause = str(failure)
+            if stream:
+                stream.close()
+    raise OSError(cause)

@@ -1,0 +1,103 @@
+"""What the synchronous and the asyncio `HeldLock` share."""
+
+import weakref
+from collections.abc import Callable, Sequence
+from functools import partial
+from typing import TypeAlias
+
+from . import _writes
+from ._client import Call, Client
+from ._errors import LockLost
+from ._lease import Lease
+from ._request import TTL_MIN, check_seconds
+from ._tasks import Operation, T
+
+Payload: TypeAlias = bytes | bytearray | memoryview | str
+
+
+class BaseHeldLock:
+    """Checks arguments on the caller's thread, and returns the calls for a subclass to run."""
+
+    def __init__(self, lease: Lease, client: Client) -> None:
+        self._lease = lease
+        self._client = client
+        self._is_released = False
+        lease.is_owned = weakref.ref(self)
+
+    @property
+    def name(self) -> str:
+        return self._lease.name
+
+    @property
+    def token(self) -> int:
+        """The fencing token, which is higher than that of every earlier holder."""
+        return self._lease.token
+
+    @property
+    def next_offset(self) -> int:
+        """The offset that the next record gets."""
+        return self._lease.next_offset
+
+    @property
+    def is_held(self) -> bool:
+        """False once the lock is released or lost."""
+        if self._lease.loss():
+            self._lease.is_loss_seen = True
+            return False
+        return not self._is_released
+
+    def __repr__(self) -> str:
+        return f"HeldLock(name={self.name!r}, token={self.token})"
+
+    def _append(self, payloads: Sequence[Payload], if_next: int | None) -> Call[int]:
+        if not all(isinstance(payload, Payload) for payload in payloads):
+            raise TypeError("A payload must be bytes or str. For a batch, call write(a, b) or write(*payloads).")
+        if isinstance(if_next, str | bytes):
+            raise TypeError(f"An offset must be int: {if_next=}")
+        data = [payload.encode() if isinstance(payload, str) else bytes(payload) for payload in payloads]
+        return self._write(_writes.append(self._lease, data, if_next))
+
+    def _trim(self, before: int) -> Call[None]:
+        if type(before) is not int:
+            raise TypeError(f"An offset must be int: {before=}")
+        if before < 0:
+            raise ValueError(f"An offset cannot be negative: {before=}")
+        return self._write(_writes.trim(self._lease, before))
+
+    def _delete(self) -> Call[None]:
+        return self._write(_writes.delete(self._lease))
+
+    def _write(self, write: Operation[T]) -> Call[T]:
+        lease = self._lease
+        lease.check_held()
+        return Call(_writes.in_order(lease, write), undo=lambda _: _writes.on_interrupted(lease))
+
+    def _extend(self, ttl: float) -> Call[None]:
+        check_seconds("ttl", ttl, TTL_MIN)
+        if self._lease.request.renew:
+            raise RuntimeError(
+                f"Only a lock with renew=False can be extended; this one is renewed: resource={self.name}"
+            )
+        self._lease.check_held()
+        return Call(self._lease.extend(ttl))
+
+    def _listen(self, listener: Callable[[LockLost], object]) -> None:
+        lease = self._lease
+        if not self._client.reactor.post(partial(lease.on_lost, listener)) and (loss := lease.loss()):
+            listener(loss)
+
+    def _enter(self) -> None:
+        if self._is_released:
+            raise RuntimeError(f"The lock is released, so acquire it again: resource={self.name}")
+        self._lease.has_job = True
+
+    def _release(self) -> Call[None]:
+        self._is_released = True
+        return Call(self._client.locks.release(self._lease), is_shielded=True)
+
+    def _raise_unseen_loss(self, is_failing: bool) -> None:
+        lease = self._lease
+        if loss := lease.loss():
+            was_seen, lease.is_loss_seen = lease.is_loss_seen, True
+            if not (was_seen or is_failing or lease.is_inherited):
+                raise LockLost(loss.verdict, f"{loss.message} Writes that have returned are stored.")

@@ -1,0 +1,184 @@
+"""A gate's connections to its current proxy: one for leases, and one for records, which may be large."""
+
+import copy
+from time import monotonic
+from typing import Any
+
+from ._connection import Connection, Reply
+from ._errors import FencegateError, InDoubt, LoginRefused, Unreachable
+from ._reactor import Reactor
+from ._tasks import Operation, Semaphore
+from ._url import Settings
+
+# How long the proxy holds a waiting command. A short time shows a silent proxy.
+BLOCK_MS = 2000
+
+_ROUND_TRIP_MAX = 1
+_SERIAL_WINDOW = 16
+_SERIAL_IDLE_MAX = 32
+_ATTEMPT_MIN = 0.05
+_IDLE_TIME = 60  # A connection that ends after this much silence was closed for being idle.
+_SLOW_BYTES_PER_SECOND = 64 * 1024
+_SENDING_TIME_MAX = 16
+
+
+class Refused(Exception):
+    """A proxy has refused the handshake, which another may accept."""
+
+    def __init__(self, error: FencegateError) -> None:
+        self.error = error
+
+
+class Lane(Semaphore):
+    """Limits the commands of one kind in flight, so that a burst of them delays no other kind."""
+
+    def __init__(self, purpose: str, window: int) -> None:
+        super().__init__(window)
+        self.purpose = purpose
+        self.window = window
+        self.verdict_at = 0.0
+        self.failed_at = 0.0
+        self.next_warning_at = 0.0
+
+    @property
+    def is_responsive(self) -> bool:
+        return self.verdict_at > self.failed_at
+
+
+class _Proxy:
+    def __init__(self, index: int) -> None:
+        self.index = index
+        self.shared: dict[str, Connection] = {}
+        self.is_serial = False  # An earlier release needs a connection for each command in flight.
+        self.idle: list[Connection] = []
+
+    def take(self, purpose: str) -> Connection | None:
+        if self.is_serial:
+            return self.idle.pop() if self.idle else None
+        return self.shared.get(purpose)
+
+
+class Pool:
+    """Runs on the reactor."""
+
+    def __init__(self, reactor: Reactor, settings: Settings) -> None:
+        self.timeout = settings.timeout
+        self.proxy_count = len(settings.hosts)
+        self.lanes = {
+            "FG.RENEW": Lane("leases", 128),
+            **dict.fromkeys(("FG.RELEASE", "FG.CANCEL", "FG.LASTEND"), Lane("leases", 128)),
+            **dict.fromkeys(("FG.ACQUIRE", "FG.HOLDER", "PING"), Lane("leases", 128)),
+            **dict.fromkeys(("FG.APPEND", "FG.TRIM", "FG.DELETE"), Lane("records", 128)),
+            **dict.fromkeys(("FG.READ", "FG.GET"), Lane("records", 32)),
+        }
+        self._reactor = reactor
+        self._settings = settings
+        self._proxy = _Proxy(0)
+
+    def call(self, lane: Lane, request: bytes, attempt: float, block: float, deadline: float) -> Operation[Any]:
+        """Sends a command once. It raises `InDoubt` if that was sent and has no reply."""
+        connection = self._take(lane)
+        proxy = self._proxy
+        is_shared = not proxy.is_serial
+        connection.users += 1
+        try:
+            value: Any = None
+            if not connection.settled.is_set:
+                value = yield from _await_handshake(connection, attempt, deadline)
+            if value is None:
+                lane.limit = lane.window if connection.is_multiplexed else _SERIAL_WINDOW
+                if is_shared and not connection.is_multiplexed:
+                    proxy.is_serial = True
+                    proxy.shared.pop(lane.purpose, None)
+                    if connection.users > 1:  # The repeat goes through the smaller window.
+                        raise Unreachable("UNREACHABLE", connection.describe("the connection is in use"))
+                reply = connection.send(request, may_be_large=lane.purpose == "records" and not block)
+                value = yield from _await_reply(connection, reply, attempt, block, deadline)
+            if not isinstance(value, FencegateError):
+                return value
+            if isinstance(value, InDoubt | Unreachable | LoginRefused) or connection.failure:
+                self._leave(proxy)
+            if value is connection.failure and not isinstance(value, Unreachable):
+                raise Refused(copy.copy(value))
+            raise copy.copy(value)
+        finally:
+            connection.users -= 1
+            self._give_back(proxy, lane, connection)
+
+    def _take(self, lane: Lane) -> Connection:
+        proxy = self._proxy
+        connection = proxy.take(lane.purpose)
+        if connection and not connection.failure:
+            # Callers that always give up early never reach a timeout.
+            if connection.silence() < self.timeout / 3 + BLOCK_MS / 1000 + _sending_time(connection):
+                return connection
+            self._leave(proxy)
+        # A stopping proxy closes its connections one by one, and still accepts new ones.
+        if any(_was_dropped(other) for other in (connection, *proxy.shared.values()) if other):
+            self._leave(proxy)
+        connection = Connection(self._reactor, self._settings, self._settings.hosts[self._proxy.index])
+        if not self._proxy.is_serial:
+            self._proxy.shared[lane.purpose] = connection
+        return connection
+
+    def _give_back(self, proxy: _Proxy, lane: Lane, connection: Connection) -> None:
+        if connection.users or proxy.shared.get(lane.purpose) is connection:
+            return
+        is_reusable = connection.settled.is_set and not (connection.failure or connection.is_busy)
+        if is_reusable and proxy is self._proxy and len(proxy.idle) < _SERIAL_IDLE_MAX:
+            proxy.idle.append(connection)
+        else:
+            connection.close()
+
+    def _leave(self, proxy: _Proxy) -> None:
+        """Moves to the next proxy. Commands in flight may still get their replies from this one."""
+        if proxy is self._proxy:
+            self._proxy = _Proxy((proxy.index + 1) % len(self._settings.hosts))
+            for connection in (*proxy.shared.values(), *proxy.idle):
+                if not connection.users:
+                    connection.close()
+            proxy.shared.clear()
+
+
+def _sending_time(connection: Connection) -> float:
+    """Returns an allowance for a slow link. The kernel's buffers hide how far a large request has got."""
+    return min(connection.backlog_length / _SLOW_BYTES_PER_SECOND, _SENDING_TIME_MAX)
+
+
+def _was_dropped(connection: Connection) -> bool:
+    return connection.failure is not None and connection.failed_at - connection.received_at < _IDLE_TIME
+
+
+def _await_handshake(connection: Connection, attempt: float, deadline: float) -> Operation[FencegateError | None]:
+    start = monotonic()
+    while not connection.settled.is_set:
+        if connection.received_at > start:  # A handshake that makes progress may outlast the deadline.
+            deadline = max(deadline, connection.received_at + _ROUND_TRIP_MAX)
+        end = max(min(max(start, connection.received_at) + attempt, deadline), start + _ATTEMPT_MIN)
+        if monotonic() >= end:
+            return Unreachable("UNREACHABLE", connection.describe("timeout"))
+        yield connection.settled, end
+    return connection.failure
+
+
+def _await_reply(connection: Connection, reply: Reply, attempt: float, block: float, deadline: float) -> Operation[Any]:
+    now = monotonic()
+    timeout = max(min(attempt + block, deadline - now), min(2 * connection.round_trip, _ROUND_TRIP_MAX), _ATTEMPT_MIN)
+    # A repeat would wait for slow commits again. Time for one attempt at the next proxy always remains.
+    extension = max(min(attempt, deadline - now - timeout - attempt), 0)
+    is_behind_backlog = _sending_time(connection) == _SENDING_TIME_MAX
+    end = now + timeout + _sending_time(connection)
+
+    yield reply, end - extension / 4
+    if extension and not reply.is_set:
+        probed_at = monotonic()
+        if connection.is_multiplexed:
+            connection.probe()
+        yield reply, probed_at + extension / 4
+        if connection.received_at > probed_at or not connection.is_multiplexed:
+            yield reply, end + extension
+    while not reply.is_set and is_behind_backlog and monotonic() < connection.backlog_moved_at + _SENDING_TIME_MAX:
+        yield reply, connection.backlog_moved_at + _SENDING_TIME_MAX
+    while not reply.is_set and connection.parser.is_in_reply and monotonic() < connection.received_at + attempt:
+        yield reply, connection.received_at + attempt
+    return reply.value if reply.is_set else InDoubt("IN_DOUBT", connection.describe("timeout"))

@@ -1,0 +1,143 @@
+"""The thread that does all of a gate's I/O, so that a blocked caller, event loop or greenlet delays no renewal."""
+
+import _socket
+import logging
+import os
+import select
+import socket
+import sys
+from collections import deque
+from contextlib import suppress
+from time import monotonic
+
+from ._errors import GateClosed
+from ._native import Job, log, new_reentrant_lock, original, start_thread, thread_id
+from ._tasks import Scheduler
+
+_JOBS_PER_CYCLE_MAX = 512
+_SLEEP_MAX = 3600
+
+_new_poller = original("select", "poll")  # Windows has none.
+_select = original("select", "select")
+_running: set["Reactor"] = set()
+
+
+class Reactor(Scheduler):
+    """Only `post` and the predicates are thread-safe. The thread does not keep the process alive."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.deferred: deque[Job] = deque()  # These run at the end of the duty cycle, which batches system calls.
+        self.is_closed = False  # It then stops after its last task.
+        self._pid = os.getpid()
+        self._thread = 0
+        self._inbox: deque[Job] = deque()
+        self._mutex = new_reentrant_lock()  # A signal handler or a finalizer may post during a post.
+        self._is_sleeping = False
+        self._is_stopped = False
+        self._poller = _new_poller and _new_poller()
+        self._watched: dict[int, tuple[_socket.socket, Job, bool]] = {}
+        receiver, self._waker = (_socket.socket(fileno=end.detach()) for end in socket.socketpair())
+        self._waker.setblocking(False)
+        self.watch(receiver, lambda: receiver.recv(4096))
+        start_thread(self._run, ())
+
+    def is_current(self) -> bool:
+        return bool(thread_id() == self._thread) and not self._is_stopped
+
+    def is_inherited(self) -> bool:
+        return self._pid != os.getpid()
+
+    def post(self, job: Job) -> bool:
+        """Runs a job on the thread. Returns False if that is gone."""
+        if self.is_inherited() or sys.is_finalizing():
+            return False
+        with self._mutex:
+            if self._is_stopped:
+                return False
+            self._inbox.append(job)
+            if self._is_sleeping:
+                with suppress(BlockingIOError):
+                    self._waker.send(b"\0")
+        return True
+
+    def close(self) -> None:
+        self.is_closed = True
+
+    def watch(self, stream: _socket.socket, on_ready: Job, *, has_output: bool = False) -> None:
+        self._watched[stream.fileno()] = (stream, on_ready, has_output)
+        if self._poller:
+            self._poller.register(stream, select.POLLIN | (select.POLLOUT if has_output else 0))
+
+    def close_socket(self, stream: _socket.socket) -> None:
+        if self._watched.pop(stream.fileno(), None) and self._poller:
+            self._poller.unregister(stream)
+        stream.close()
+
+    def close_sockets(self) -> None:
+        self._waker.close()
+        for stream, _, _ in self._watched.values():
+            stream.close()
+        self._watched.clear()
+
+    def _run(self) -> None:
+        self._thread = thread_id()
+        _running.add(self)
+        try:
+            while not self._try_stop():
+                self._run_duty_cycle()
+        except Exception as failure:
+            log(logging.ERROR, "The gate has failed, and is closed", error=failure)
+            self._abort()
+        finally:
+            _running.remove(self)
+            self.close_sockets()
+
+    def _try_stop(self) -> bool:
+        if self.is_closed and not self.tasks:
+            with self._mutex:
+                self._is_stopped = not self._inbox
+        return self._is_stopped
+
+    def _abort(self) -> None:
+        """Fails all calls, so that no caller waits for ever."""
+        with self._mutex:
+            self.is_closed = self._is_stopped = True
+        while self._inbox:
+            self._inbox.popleft()()
+        for task in list(self.tasks):
+            task.step(GateClosed())
+        while self.deferred:
+            self.deferred.popleft()()
+
+    def _run_duty_cycle(self) -> None:
+        # Timers use the time before the poll, so after a pause the replies that have arrived count first.
+        now = monotonic()
+        self._is_sleeping = True
+        ready = self._poll(0 if self._inbox or self.ready else min(max(self.next_deadline() - now, 0), _SLEEP_MAX))
+        self._is_sleeping = False
+        for descriptor in ready:
+            if watched := self._watched.get(descriptor):
+                watched[1]()
+        for _ in range(min(len(self._inbox), _JOBS_PER_CYCLE_MAX)):
+            self._inbox.popleft()()
+        self.run_due(now)
+        while self.deferred:
+            self.deferred.popleft()()
+
+    def _poll(self, timeout: float) -> list[int]:
+        if self._poller:
+            return [descriptor for descriptor, _ in self._poller.poll(timeout * 1000)]
+        writers = [descriptor for descriptor, (_, _, has_output) in self._watched.items() if has_output]
+        readable, writable, _ = _select(list(self._watched), writers, [], timeout)
+        return [*readable, *writable]
+
+
+def _close_inherited_sockets() -> None:
+    """A child that kept them would hide its parent's death from the proxy."""
+    for reactor in _running:
+        reactor.close_sockets()
+
+
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_close_inherited_sockets)

@@ -1,0 +1,77 @@
+"""The appends, trims and deletions of a lock, which run one at a time and in call order."""
+
+from time import monotonic
+
+from ._errors import FencegateError, InDoubt, LockLost, OffsetMismatch
+from ._exchange import Exchange
+from ._lease import Lease
+from ._resp import Word
+from ._tasks import Operation, T
+
+
+def in_order(lease: Lease, write: Operation[T]) -> Operation[T]:
+    yield from lease.writing.acquire()
+    try:
+        lease.check_held()
+        return (yield from write)
+    finally:
+        lease.writing.release()
+
+
+def on_interrupted(lease: Lease) -> None:
+    lease.lose("IN_DOUBT", "a write was interrupted, and may have been stored")
+
+
+def append(lease: Lease, payloads: list[bytes], if_next: int | None) -> Operation[int]:
+    offset = lease.next_offset
+    # The proxy would take an earlier offset for a repeat, and accept it if the payload were the same.
+    if if_next is not None and if_next != offset:
+        raise OffsetMismatch("OFFSET_MISMATCH", f"resource={lease.name} ifNext={if_next} nextOffset={offset}")
+    yield from _write(lease, "FG.APPEND", offset, *payloads)
+    lease.next_offset = offset + len(payloads)
+    return offset
+
+
+def trim(lease: Lease, before: int) -> Operation[None]:
+    if before > lease.next_offset:
+        raise OffsetMismatch("OFFSET_MISMATCH", f"resource={lease.name} {before=} nextOffset={lease.next_offset}")
+    yield from _write(lease, "FG.TRIM", before)
+
+
+def delete(lease: Lease) -> Operation[None]:
+    if lease.has_deleted:  # With ONCE, the proxy would take it for a repeat.
+        yield from _write(lease, "FG.DELETE", is_idempotent=False)
+    else:
+        yield from _write(lease, "FG.DELETE", "ONCE")
+    lease.has_deleted = True
+    lease.next_offset = 0
+
+
+def _write(lease: Lease, command: str, *arguments: Word, is_idempotent: bool = True) -> Operation[None]:
+    """Giving up a write in doubt loses the lock, so it is repeated while the lock is held, for up to one TTL."""
+    exchange = Exchange(lease.pool)
+    end = monotonic() + lease.ttl
+    while True:
+        try:
+            yield from exchange.send(command, lease.ticket, *arguments, is_idempotent=is_idempotent)
+            return
+        except FencegateError as error:
+            is_unresolved = exchange.in_doubt and error.verdict == "UNREACHABLE"
+            if not is_unresolved or lease.loss() or lease.closed.is_set or monotonic() >= end:
+                raise _on_failed(lease, error, exchange.in_doubt) from None
+        except Exception:
+            on_interrupted(lease)
+            raise
+        exchange.deadline = min(monotonic() + lease.pool.timeout, lease.deadline, end)
+
+
+def _on_failed(lease: Lease, error: FencegateError, in_doubt: bool) -> FencegateError:
+    # Even STALE_TOKEN proves nothing then, because a successor may have read the record and deleted it.
+    if in_doubt:
+        error = InDoubt("IN_DOUBT", f"The write may have been stored: resource={lease.name}. {error.message}")
+    elif isinstance(error, OffsetMismatch):
+        error = LockLost(error.verdict, error.message)
+    if isinstance(error, InDoubt | LockLost):
+        lease.is_loss_seen = True
+        lease.lose(error.verdict, error.message)
+    return error
