@@ -10,8 +10,8 @@ from statistics import median
 from typing import Any
 
 import redis
-from client import KINDS, Client
-from servers import Servers, end, until
+from client import Client
+from servers import Up, end, until
 
 WARM_UP_CYCLES = 25_000
 ROUNDS = 15
@@ -41,9 +41,9 @@ def start_redis(directory: str, stack: ExitStack) -> dict[str, Any]:
 
 def main(fencegate: str) -> None:
     with tempfile.TemporaryDirectory(prefix="fencegate-clients-") as directory, ExitStack() as stack:
-        servers = Servers(fencegate, Path(directory), stack)
+        servers = Up(fencegate, Path(directory), stack)
         peer = start_redis(directory, stack)
-        for kind in KINDS:
+        for kind in ("sync", "asyncio", "node"):
             client = Client(kind)
             stack.callback(client.kill)
             client.call("connect", url=servers.url())

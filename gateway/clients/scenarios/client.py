@@ -17,7 +17,7 @@ from queue import Empty, Queue
 from typing import Any
 
 TIMEOUT = 60
-KINDS = ("sync", "asyncio", "node")
+KINDS = ("sync", "asyncio", "gevent", "node")
 
 
 class Failed(Exception):
@@ -70,6 +70,15 @@ class Client:
 
     def payloads(self, name: str) -> list[str]:
         return [payload for _, payload, _ in self.call("read", name)]
+
+    def threads_and_files(self) -> int:
+        return sum(len(os.listdir(f"/proc/{self.process.pid}/{kind}")) for kind in ("task", "fd"))
+
+    def exit(self) -> int:
+        """Ends the driver's input, and returns its exit code."""
+        assert self.process.stdin
+        self.process.stdin.close()
+        return self.process.wait(TIMEOUT)
 
     def pause(self) -> None:
         self.process.send_signal(signal.SIGSTOP)

@@ -1,24 +1,26 @@
-"""Runs the scenarios' operations with the installed Python package: `driver.py sync|asyncio`. See client.py."""
+"""Runs the scenarios' operations with the installed Python package: `driver.py sync|asyncio|gevent`. See client.py."""
 
 import asyncio
+import atexit
+import gc
+import importlib
 import json
 import os
 import signal
 import sys
 import threading
 import time
-from collections.abc import Awaitable, Callable
-from concurrent.futures import ThreadPoolExecutor
+import warnings
+from collections.abc import Awaitable, Callable, Iterable
+from concurrent import futures
 from contextlib import suppress
 from typing import Any
-
-import redis
-import redis.asyncio
 
 import fencegate
 import fencegate.asyncio
 
 PAYLOAD = bytes(64)
+blocking_sleep = time.sleep  # gevent replaces it later.
 
 
 def report(message: dict[str, Any]) -> None:
@@ -46,22 +48,49 @@ def in_child(steps: list[Callable[[], object]]) -> list[str]:
     os._exit(0)
 
 
+def names_below(name: str, count: int) -> list[str]:
+    return [f"{name}/{index}" for index in range(count)]
+
+
+def on_threads(function: Callable[[Any], Any], arguments: list[Any]) -> list[Any]:
+    with futures.ThreadPoolExecutor(len(arguments)) as threads:
+        return list(threads.map(function, arguments))
+
+
 class Sync:
     def __init__(self) -> None:
         self.locks: dict[str, fencegate.HeldLock] = {}
+        self.finished = threading.Event()
 
     def connect(self, url: str) -> None:
         self.gate = fencegate.connect(url)
 
-    def lock(self, name: str, cancel_after: float = 0, **options: float) -> str:
-        if cancel_after:
-            threading.Timer(cancel_after, signal.pthread_kill, [threading.get_ident(), signal.SIGINT]).start()
+    def lock(self, name: str, **options: Any) -> str:
         held = self.locks[name] = self.gate.lock(name, **options)
         held.on_lost(lambda loss: report({"id": f"lost {name}", "result": loss.verdict}))
         return str(held.token)
 
     def write(self, name: str, payloads: list[str], if_next: int | None = None) -> int:
         return self.locks[name].write(*payloads, if_next=if_next)
+
+    def trim(self, name: str, before: int) -> None:
+        self.locks[name].trim(before)
+
+    def delete(self, name: str) -> None:
+        self.locks[name].delete()
+
+    def extend(self, name: str, ttl: float) -> None:
+        self.locks[name].extend(ttl)
+
+    def close_on_loss(self, name: str) -> None:
+        def close(_: fencegate.LockLost) -> None:
+            self.gate.close()
+            report({"id": f"closed {name}", "result": None})
+
+        self.locks[name].on_lost(close)
+
+    def finish(self, name: str) -> None:
+        self.finished.set()
 
     def is_held(self, name: str) -> bool:
         return self.locks[name].is_held
@@ -85,11 +114,16 @@ class Sync:
     def holder(self, name: str) -> str | None:
         return str(holder.token) if (holder := self.gate.holder(name)) else None
 
-    def lead(self, name: str, ttl: float) -> None:
+    def lead(self, name: str, ttl: float, stubborn: bool = False, closes: bool = False) -> None:
         def job(held: fencegate.HeldLock) -> None:
             report({"id": f"elected {name}", "result": str(held.token)})
+            if closes:
+                self.gate.close()
             while held.is_held:
                 time.sleep(0.05)
+            if stubborn:
+                report({"id": f"stopping {name}", "result": None})
+                self.finished.wait()
 
         self.gate.lead(name, job, ttl=ttl)
 
@@ -98,11 +132,45 @@ class Sync:
             with self.gate.lock(name) as held:
                 return held.write(str(int(self.gate.last(name) or 0) + 1))
 
-        with ThreadPoolExecutor(tasks) as threads:
-            return list(threads.map(increment, range(tasks)))
+        return on_threads(increment, list(range(tasks)))
+
+    def burst(self, name: str, tasks: int, timeout: float | None = None) -> int:
+        def write(each: str) -> None:
+            with self.gate.lock(each, timeout=timeout) as held:
+                held.write("x")
+
+        return len(on_threads(write, names_below(name, tasks)))
+
+    def lock_many(self, name: str, tasks: int) -> None:
+        self.many = on_threads(self.gate.lock, names_below(name, tasks))
+
+    def release_many(self, name: str) -> None:
+        on_threads(fencegate.HeldLock.release, self.many)
+
+    def follow_many(self, name: str, tasks: int) -> int:
+        return len(on_threads(lambda each: next(self.gate.follow(each)), names_below(name, tasks)))
+
+    def drop_gates(self, name: str, url: str, count: int) -> None:
+        for _ in range(count):
+            with fencegate.connect(url).lock(name) as held:
+                held.write("the lock outlives its gate")
+        gc.collect()
+
+    def alias(self, name: str) -> None:
+        sockets: Any = sys.modules["_socket"]
+        resolve = sockets.getaddrinfo
+        sockets.getaddrinfo = lambda host, *rest: resolve("127.0.0.1" if host == name else host, *rest)
+
+    def work(self, name: str) -> None:
+        with self.gate.lock(name, ttl=3600):
+            report({"id": f"working {name}", "result": None})
+            self.finished.wait()
+
+    def close_at_exit(self) -> None:
+        atexit.register(self.gate.close)
 
     def block(self, seconds: float) -> None:
-        time.sleep(seconds)
+        blocking_sleep(seconds)
 
     def fork(self, name: str) -> list[str]:
         gate, held = self.gate, self.locks[name]
@@ -117,7 +185,7 @@ class Sync:
 
     def cycles(self, count: int, port: int = 0, scripts: tuple[str, ...] = ()) -> list[float]:
         times = []
-        with redis.Redis(port=port) as peer:
+        with importlib.import_module("redis").Redis(port=port) as peer:
             for _ in range(count):
                 start = time.perf_counter()
                 if port:
@@ -138,6 +206,9 @@ class Sync:
         with suppress(TypeError):
             self.locks[name].on_lost(asyncio.sleep)  # type: ignore[arg-type]
             return False
+        with suppress(TypeError):
+            self.gate.lock(name, timeout="5")  # type: ignore[arg-type]
+            return False
         return True
 
     def close(self) -> None:
@@ -147,13 +218,14 @@ class Sync:
 class Async:
     def __init__(self) -> None:
         self.locks: dict[str, fencegate.asyncio.HeldLock] = {}
+        self.finished = asyncio.Event()
 
     async def connect(self, url: str) -> None:
         self.context = fencegate.asyncio.connect(url)
         self.gate = await self.context.__aenter__()
 
-    async def lock(self, name: str, cancel_after: float | None = None, **options: float) -> str:
-        held = self.locks[name] = await asyncio.wait_for(self.gate.acquire(name, **options), cancel_after)
+    async def lock(self, name: str, **options: Any) -> str:
+        held = self.locks[name] = await self.gate.acquire(name, **options)
 
         async def on_lost(loss: fencegate.LockLost) -> None:
             report({"id": f"lost {name}", "result": loss.verdict})
@@ -163,6 +235,25 @@ class Async:
 
     async def write(self, name: str, payloads: list[str], if_next: int | None = None) -> int:
         return await self.locks[name].write(*payloads, if_next=if_next)
+
+    async def trim(self, name: str, before: int) -> None:
+        await self.locks[name].trim(before)
+
+    async def delete(self, name: str) -> None:
+        await self.locks[name].delete()
+
+    async def extend(self, name: str, ttl: float) -> None:
+        await self.locks[name].extend(ttl)
+
+    async def close_on_loss(self, name: str) -> None:
+        async def close(_: fencegate.LockLost) -> None:
+            await self.gate.close()
+            report({"id": f"closed {name}", "result": None})
+
+        self.locks[name].on_lost(close)
+
+    async def finish(self, name: str) -> None:
+        self.finished.set()
 
     async def is_held(self, name: str) -> bool:
         return self.locks[name].is_held
@@ -187,10 +278,17 @@ class Async:
     async def holder(self, name: str) -> str | None:
         return str(holder.token) if (holder := await self.gate.holder(name)) else None
 
-    async def lead(self, name: str, ttl: float) -> None:
+    async def lead(self, name: str, ttl: float, stubborn: bool = False, closes: bool = False) -> None:
         async def job(held: fencegate.asyncio.HeldLock) -> None:
             report({"id": f"elected {name}", "result": str(held.token)})
-            await asyncio.Event().wait()
+            try:
+                if closes:
+                    await self.gate.close()
+                await asyncio.Event().wait()
+            finally:
+                if stubborn:
+                    report({"id": f"stopping {name}", "result": None})
+                    await self.finished.wait()
 
         await self.gate.lead(name, job, ttl=ttl)
 
@@ -201,8 +299,39 @@ class Async:
 
         return await asyncio.gather(*(increment() for _ in range(tasks)))
 
+    async def count_on_loops(self, name: str, loops: int) -> list[int]:
+        counts = await asyncio.gather(*(asyncio.to_thread(asyncio.run, self.count(name, 2)) for _ in range(loops)))
+        return [offset for offsets in counts for offset in offsets]
+
+    async def burst(self, name: str, tasks: int, timeout: float | None = None) -> int:
+        async def write(each: str) -> None:
+            async with self.gate.lock(each, timeout=timeout) as held:
+                await held.write("x")
+
+        return len(await asyncio.gather(*map(write, names_below(name, tasks))))
+
+    async def lock_many(self, name: str, tasks: int) -> None:
+        self.many = await asyncio.gather(*map(self.gate.acquire, names_below(name, tasks)))
+
+    async def release_many(self, name: str) -> None:
+        await asyncio.gather(*(held.release() for held in self.many))
+
+    async def follow_many(self, name: str, tasks: int) -> int:
+        return len(await asyncio.gather(*(anext(self.gate.follow(each)) for each in names_below(name, tasks))))
+
+    async def drop_gates(self, name: str, url: str, count: int) -> None:
+        for _ in range(count):
+            async with await fencegate.asyncio.Gate(url).acquire(name) as held:
+                await held.write("the lock outlives its gate")
+        gc.collect()
+
+    async def work(self, name: str) -> None:
+        async with self.gate.lock(name, ttl=3600):
+            report({"id": f"working {name}", "result": None})
+            await self.finished.wait()
+
     async def block(self, seconds: float) -> None:
-        time.sleep(seconds)  # noqa: ASYNC251
+        blocking_sleep(seconds)
 
     async def fork(self, name: str) -> list[str]:
         gate, held = self.gate, self.locks[name]
@@ -218,7 +347,7 @@ class Async:
 
     async def cycles(self, count: int, port: int = 0, scripts: tuple[str, ...] = ()) -> list[float]:
         times = []
-        peer: Any = redis.asyncio.Redis(port=port)
+        peer = importlib.import_module("redis.asyncio").Redis(port=port)
         for _ in range(count):
             start = time.perf_counter()
             if port:
@@ -241,10 +370,10 @@ class Async:
         return True
 
     async def close(self) -> None:
-        await self.context.__aexit__(None, None, None)
+        await self.gate.close()
 
 
-def serve_sync() -> None:
+def serve_sync(lines: Iterable[str]) -> None:
     operations = Sync()
 
     def run(request: dict[str, Any]) -> None:
@@ -255,8 +384,13 @@ def serve_sync() -> None:
             report({"id": key, "error": kind_of(error), "message": str(error)})
 
     signal.signal(signal.SIGINT, signal.default_int_handler)
-    for request in map(json.loads, sys.stdin):
-        if "cancel_after" in request:  # Only the main thread can be interrupted.
+    for request in map(json.loads, lines):
+        delay = request.pop("cancel_after", None)
+        if delay and "gevent" in sys.modules:
+            with sys.modules["gevent"].Timeout(delay, KeyboardInterrupt):
+                run(request)
+        elif delay:  # Only the main thread can be interrupted.
+            threading.Timer(delay, signal.pthread_kill, [threading.get_ident(), signal.SIGINT]).start()
             run(request)
         else:
             threading.Thread(target=run, args=(request,), daemon=True).start()
@@ -269,7 +403,9 @@ async def serve_async() -> None:
     async def run(request: dict[str, Any]) -> None:
         key = request.pop("id")
         try:
-            report({"id": key, "result": await getattr(operations, request.pop("op"))(**request)})
+            delay = request.pop("cancel_after", None)
+            result = await asyncio.wait_for(getattr(operations, request.pop("op"))(**request), delay)
+            report({"id": key, "result": result})
         except Exception as error:
             report({"id": key, "error": kind_of(error), "message": str(error)})
 
@@ -278,4 +414,12 @@ async def serve_async() -> None:
 
 
 if __name__ == "__main__":
-    serve_sync() if sys.argv[1] == "sync" else asyncio.run(serve_async())
+    if sys.argv[1] == "asyncio":
+        asyncio.run(serve_async())
+    elif sys.argv[1] == "gevent":
+        # The package is already imported, as with `gunicorn --preload`.
+        warnings.filterwarnings("ignore", "Monkey-patching ssl")
+        importlib.import_module("gevent.monkey").patch_all()
+        serve_sync(importlib.import_module("gevent.fileobject").FileObjectPosix(0, "r"))
+    else:
+        serve_sync(sys.stdin)

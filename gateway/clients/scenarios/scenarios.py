@@ -1,58 +1,18 @@
-"""The scenarios that every package must pass, against real servers: `scenarios.py FENCEGATE [SCENARIO...]`."""
+"""Scenarios of locks, writes and reads, of proxies that fail, and of logins."""
 
 import os
 import re
-import signal
 import subprocess
 import sys
-import tempfile
 import time
-from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack
-from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import quote
 
-from client import KINDS, TIMEOUT, Client, Failed
-from servers import SECRET, Relay, Servers, until
+from client import TIMEOUT, Failed
+from harness import TTL, Run, equal, heavy_scenario, scenario, scenario_with
+from servers import until
 
 ROOT = Path(__file__).resolve().parents[3]
-TTL = 2
-
-
-@dataclass
-class Run:
-    """One scenario with one package."""
-
-    servers: Servers
-    kind: str
-    name: str
-    stack: ExitStack
-
-    def client(self, url: str | None = None) -> Client:
-        client = Client(self.kind)
-        self.stack.callback(client.kill)
-        if url != "":
-            client.call("connect", url=url or self.servers.url())
-        return client
-
-    def relay(self) -> Relay:
-        return self.stack.enter_context(Relay(self.servers.port))
-
-    def await_waiters(self, count: int) -> None:
-        until(lambda: self.servers.waiters(self.name) == count)
-
-
-SCENARIOS: dict[str, Callable[[Run], None]] = {}
-
-
-def scenario(function: Callable[[Run], None]) -> None:
-    SCENARIOS[function.__name__] = function
-
-
-def equal(found: object, wanted: object) -> None:
-    assert found == wanted, f"{found!r} is not {wanted!r}"
 
 
 @scenario
@@ -75,13 +35,6 @@ def writes_and_refusals(run: Run) -> None:
 
 
 @scenario
-def tasks_that_share_a_gate(run: Run) -> None:
-    client = run.client()
-    equal(sorted(client.call("count", run.name, tasks=50)), list(range(50)))
-    equal(client.call("last", run.name), "50")
-
-
-@scenario
 def paused_holder(run: Run) -> None:
     holder, successor, name = run.client(), run.client(), run.name
     holder.call("lock", name, ttl=TTL)
@@ -97,21 +50,20 @@ def paused_holder(run: Run) -> None:
     equal(successor.call("write", name, payloads=["newer"]), 2)
 
 
-@scenario
+@heavy_scenario
 def holder_that_is_fenced_before_it_knows(run: Run) -> None:
     holder, successor, name = run.client(), run.client(), run.name
     holder.call("lock", name, ttl=3600)
-    directory = run.servers.directory
-    run.servers.command("revoke", name, f"--dir={directory}/data", f"--set=client.credentials.file={directory}/login")
+    run.servers.command("revoke", name, *run.servers.operator)
     successor.call("lock", name)
     equal(holder.error("write", name, payloads=["late"]), "LockLost")
     equal(holder.result(f"lost {name}"), "STALE_TOKEN")
     equal(successor.payloads(name), [])
 
 
-@scenario
+@heavy_scenario
 def killed_proxy(run: Run) -> None:
-    proxy, port = run.servers.start_proxy()
+    proxy, port = run.once(run.servers.start_proxy)
     url = run.servers.url(port, run.servers.port)
     holder, waiter, later, name = run.client(url), run.client(url), run.client(), run.name
     holder.call("lock", name, ttl=2 * TTL)
@@ -119,9 +71,10 @@ def killed_proxy(run: Run) -> None:
     run.await_waiters(1)
     later.start("lock", name)
     run.await_waiters(2)
+    run.barrier.wait()
     writes = [holder.start("write", name, payloads=[str(i)]) for i in range(100)]
     holder.result(writes.pop(0))
-    proxy.kill()
+    run.once(proxy.kill)
     for write in writes:
         holder.result(write)
     equal(sorted(map(int, holder.payloads(name))), list(range(100)))
@@ -139,7 +92,7 @@ def stopping_proxy(run: Run) -> None:
     relay.close_connections()
     equal(run.client().payloads(name), [])
     equal(client.call("write", name, payloads=["once"]), 0)
-    equal(relay.appends, 0)
+    equal(relay.commands[b"FG.APPEND"], 0)
 
 
 @scenario
@@ -147,6 +100,7 @@ def silent_proxy(run: Run) -> None:
     relay, name = run.relay(), run.name
     client = run.client(run.servers.url(relay.port, run.servers.port) + "&timeout=6s")
     client.call("lock", name)
+    client.call("last", name)  # It opens the connection for records.
     relay.is_silent = True
     equal(client.call("write", name, payloads=["once"]), 0)
     equal(client.payloads(name), ["once"])
@@ -157,9 +111,9 @@ def slow_commit(run: Run) -> None:
     relay, name = run.relay(), run.name
     client = run.client(run.servers.url(relay.port))
     client.call("lock", name)
-    relay.append_delay = 4
+    relay.delays[b"FG.APPEND"] = 4
     equal(client.call("write", name, payloads=["once"]), 0)
-    equal(relay.appends, 1)
+    equal(relay.commands[b"FG.APPEND"], 1)
 
 
 @scenario
@@ -178,9 +132,9 @@ def acquire_that_a_proxy_delays(run: Run) -> None:
 @scenario
 def write_in_doubt_for_longer_than_the_timeout(run: Run) -> None:
     relay, name = run.relay(), run.name
-    run.client()  # The first login is slow.
     client = run.client(run.servers.url(relay.port) + "&timeout=3s")
     client.call("lock", name)
+    client.call("last", name)  # It opens the connection for records.
     relay.is_silent = True
     write = client.start("write", name, payloads=["once"])
     outage_end = time.monotonic() + 4
@@ -194,9 +148,9 @@ def write_in_doubt_for_longer_than_the_timeout(run: Run) -> None:
 @scenario
 def write_without_any_reply(run: Run) -> None:
     relay, name = run.relay(), run.name
-    run.client()  # The first login is slow.
     client = run.client(run.servers.url(relay.port) + "&timeout=3s")
     client.call("lock", name, ttl=2 * TTL)
+    client.call("last", name)  # It opens the connection for records.
     relay.is_silent = True
     equal(client.error("write", name, payloads=["unknown"]), "InDoubt")
     relay.is_silent = False
@@ -209,7 +163,7 @@ def write_without_any_reply(run: Run) -> None:
 @scenario
 def lost_reply_to_each_command(run: Run) -> None:
     relay, name = run.relay(), run.name
-    commands = (b"ACQUIRE", b"APPEND", b"RENEW", b"READ", b"GET", b"HOLDER", b"CANCEL", b"RELEASE")
+    commands = (b"MULTIPLEX", b"ACQUIRE", b"APPEND", b"RENEW", b"READ", b"GET", b"HOLDER", b"CANCEL", b"RELEASE")
     relay.losses = [b"PING", b"AUTH", *(b"FG." + command for command in commands)]
     client = run.client(run.servers.url(relay.port))
     token = client.call("lock", name, ttl=2 * TTL, timeout=0)
@@ -252,7 +206,7 @@ def waiter_that_is_cancelled_after_its_grant(run: Run) -> None:
     relay, name = run.relay(), run.name
     observer, waiter = run.client(), run.client(run.servers.url(relay.port))
     relay.is_silent = True
-    acquire = waiter.start("lock", name, ttl=3600, cancel_after=2)
+    acquire = waiter.start("lock", name, ttl=3600, minimum_hold=3600, cancel_after=2)
     until(lambda: relay.dropped_replies and observer.call("holder", name))
     relay.is_silent = False
     equal(waiter.failure(acquire), "Cancelled")
@@ -276,12 +230,8 @@ def blocked_event_loop(run: Run) -> None:
     client.call("lock", name, ttl=TTL)
     waiting = other.start("lock", name, timeout=2 * TTL)
     client.call("block", seconds=2 * TTL)
-    if run.kind == "node":
-        other.result(waiting)
-        equal(client.error("write", name, payloads=["late"]), "LockLost")
-    else:
-        equal(other.failure(waiting), "LockTaken")
-        equal(client.call("write", name, payloads=["kept"]), 0)
+    equal(other.failure(waiting), "LockTaken")
+    equal(client.call("write", name, payloads=["kept"]), 0)
 
 
 @scenario
@@ -318,46 +268,41 @@ def election(run: Run) -> None:
     equal(tokens, sorted(set(tokens), key=int))
 
 
-@scenario
-def closed_gate(run: Run) -> None:
-    client, other, name = run.client(), run.client(), run.name
-    client.call("lock", name, ttl=3600)
-    waiting = client.start("lock", name, ttl=3600)
-    run.await_waiters(1)
-    client.call("close")
-    equal(client.failure(waiting), "Other")
-    other.call("lock", name, timeout=5)
-    assert client.process.stdin
-    client.process.stdin.close()
-    equal(client.process.wait(TIMEOUT), 0)
-
-
-@scenario
+@heavy_scenario
 def tls_and_logins(run: Run) -> None:
-    certificate, key = (run.servers.directory / f"{run.kind}.{suffix}" for suffix in ("crt", "key"))
-    request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test -addext"
-    files = ["-out", str(certificate), "-keyout", str(key)]
-    subprocess.run(
-        ["openssl", *request.split(), "subjectAltName=IP:127.0.0.1", *files], check=True, capture_output=True
-    )
-    settings = (f"proxy.tls.certificate={certificate}", f"proxy.tls.key={key}", f"proxy.tls.client.ca={certificate}")
-    proxy, port = run.servers.start_proxy(*settings)
-    run.stack.callback(proxy.terminate)
+    servers, certificate, key = run.servers, run.servers.certificate, run.servers.key
+    proxy, port = run.once(lambda: servers.start_proxy(*servers.tls_settings, f"proxy.tls.client.ca={certificate}"))
     identity = f"cert={certificate}&key={key}"
-    login = f"alice:{quote(SECRET, safe='')}@"
+    login = f"{servers.principal}:{quote(servers.secret, safe='')}@"
+    anonymous = servers.anonymous_url().removeprefix("fencegate+")
     # The first handshake and login of a new JVM are slow.
     trusting = run.client(f"fencegate+tls://{login}127.0.0.1:{port}?ca={certificate}&{identity}&timeout=45s")
     trusting.call("lock", run.name)
     client = run.client("")
+    # As some secret stores and shells write it: on one line, and in UTF-16.
+    joined, truncated = (servers.directory / f"{run.kind}.{suffix}" for suffix in ("joined", "truncated"))
+    joined.write_text((key.read_text().strip() + certificate.read_text()).replace("\n", " "), "utf-16")
+    truncated.write_text(certificate.read_text() + certificate.read_text()[:100])
+    client.call("connect", url=f"fencegate+tls://{login}127.0.0.1:{port}?ca={joined}&cert={joined}")
     for url, error in {
         f"tls://{login}127.0.0.1:{port}?{identity}&timeout=1s": "Unreachable",
         f"tls://{login}localhost:{port}?ca={certificate}&{identity}&timeout=1s": "Unreachable",
         f"tls://{login}127.0.0.1:{port}?ca={certificate}&timeout=1s": "Unreachable",
-        f"tcp://alice:not-her-secret@127.0.0.1:{run.servers.port}": "LoginRefused",
-        f"tcp://127.0.0.1:{run.servers.port}": "LoginRefused",
+        f"tls://{login}127.0.0.1:{port}?ca={truncated}&{identity}": "Other",
+        f"tls://{login}127.0.0.1:{port}?ca={certificate}&key={key}": "Other",
+        anonymous.replace("://", f"://{servers.principal}:not-the-secret@"): "LoginRefused",
+        anonymous: "LoginRefused",
         f"tcp://{login}127.0.0.1:{run.servers.port}?ca={certificate}": "Other",
     }.items():
         equal((url, client.error("connect", url=f"fencegate+{url}")), (url, error))
+    if run.kind == "sync":  # Only this driver can resolve these names.
+        for host, refusal in {"shop_locks": None, "other_locks": "Unreachable"}.items():
+            client.call("alias", host)
+            connect = client.start(
+                "connect", url=f"fencegate+tls://{login}{host}:{port}?ca={joined}&{identity}&timeout=3s"
+            )
+            equal(client.failure(connect) if refusal else client.result(connect), refusal)
+    run.once(proxy.terminate)
 
 
 @scenario
@@ -369,6 +314,7 @@ def invalid_url_parameters(run: Run) -> None:
         f"{host}?order": "order has no value",
         f"{host}?order=": "order has no value",
         f"{host}?ttl=1s&ttl=2s": "ttl is given twice",
+        **{f"{host}?ttl={ttl}": "must be a duration like" for ttl in ("30", "30m1h", "100.5ms", "25h", "PT")},
         f"alice:a?hidden&b@{host}": "write ? in a secret as %3F",
     }.items():
         message = "no failure"
@@ -381,9 +327,19 @@ def invalid_url_parameters(run: Run) -> None:
 
 
 @scenario
+def durations_in_the_url(run: Run) -> None:
+    client = run.client("")
+    for text, ttl_ms in {"1h30m": 5_400_000, "1h%2030MIN": 5_400_000, "16.1s": 16_100, "PT30.25S": 30_250}.items():
+        client.call("connect", url=f"{run.servers.url()}&ttl={text}")
+        client.call("lock", run.name)
+        equal(run.servers.lease(run.name, "ttlMs"), ttl_ms)
+        client.call("release", run.name)
+
+
+@scenario
 def rotated_login(run: Run) -> None:
     relay, name, file = run.relay(), run.name, run.servers.directory / f"{run.kind}.login"
-    url = f"fencegate+tcp://127.0.0.1:{relay.port}?credentials={file}&timeout=45s"
+    url = f"{run.servers.anonymous_url(relay.port)}&credentials={file}&timeout=45s"
     relay.secrets = [b"first"]
     file.write_text("alice:first")
     client = run.client(url)
@@ -400,19 +356,17 @@ def rotated_login(run: Run) -> None:
         client.result(write_with_new_login())
     equal(run.client("").error("connect", url=url), "LoginRefused")
 
-    relay.secrets, relay.refusals = [b"third"], 0
+    relay.secrets, relay.refusals = ["thi\u00a0rd".encode()], 0
     write = write_with_new_login()
     until(lambda: relay.refusals >= 3)
-    file.write_text("alice:third")
+    file.write_text("alice:thi\u00a0rd", "utf-16")
     equal(client.result(write), 7)
     client.call("release", name)
     equal(client.call("holder", name), None)
 
 
-@scenario
+@scenario_with(("sync", "node"))
 def examples_of_the_manual(run: Run) -> None:
-    if run.kind == "asyncio":
-        return  # They are among Python's.
     language, command = ("js", ["node", "--input-type=module"]) if run.kind == "node" else ("python", [sys.executable])
     pages = (ROOT / "README.md").read_text() + (ROOT / "docs/develop/other-languages.md").read_text()
     examples = re.findall(rf"^```{language}\n(.*?)^```", pages, re.DOTALL | re.MULTILINE)
@@ -422,27 +376,3 @@ def examples_of_the_manual(run: Run) -> None:
         environment = os.environ | {"FENCEGATE_URL": run.servers.url()}
         directory = Path(os.environ["NODE_DRIVER"]).parent
         subprocess.run(command, input=source, text=True, env=environment, cwd=directory, check=True, timeout=TIMEOUT)
-
-
-def run_one(servers: Servers, name: str, kind: str) -> None:
-    with ExitStack() as stack:
-        try:
-            SCENARIOS[name](Run(servers, kind, f"{name}/{kind}", stack))
-        except Exception as failure:
-            raise AssertionError(f"{name} has failed with {kind}") from failure
-
-
-def main(fencegate: str, *names: str) -> None:
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # Unwinds, which ends the child processes.
-    with tempfile.TemporaryDirectory(prefix="fencegate-clients-") as directory, ExitStack() as stack:
-        servers = Servers(fencegate, Path(directory), stack)
-        for name in names or SCENARIOS:
-            start = time.monotonic()
-            with ThreadPoolExecutor(len(KINDS)) as threads:
-                list(threads.map(run_one, [servers] * len(KINDS), [name] * len(KINDS), KINDS))
-            print(f"passed: {name} ({time.monotonic() - start:.0f} s)", flush=True)
-        servers.command("audit", f"{directory}/data", "--verify")
-
-
-if __name__ == "__main__":
-    main(*sys.argv[1:])

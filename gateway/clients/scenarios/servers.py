@@ -1,36 +1,39 @@
-"""The packaged servers with logins required, and a relay that loses replies."""
+"""The packaged servers, with logins required: one `fencegate up`, or three hosts with TLS."""
 
+import itertools
+import json
 import os
+import random
 import re
-import select
 import socket
-import socketserver
 import subprocess
-import threading
 import time
+from abc import ABC, abstractmethod
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any, TypeVar
+from typing import Any, TypeAlias, TypeVar
 
 import redis
 from client import TIMEOUT
 
 T = TypeVar("T")
-SECRET = "a secret: with @ and %"
+Process: TypeAlias = "subprocess.Popen[bytes]"
+
+START_TIMEOUT = 240
 ENVIRONMENT = {key: value for key, value in os.environ.items() if not key.startswith("FENCEGATE_")}
 
 
-def until(condition: Callable[[], T | None]) -> T:
-    deadline = time.monotonic() + TIMEOUT
+def until(condition: Callable[[], T | None], timeout: float = TIMEOUT) -> T:
+    deadline = time.monotonic() + timeout
     while not (value := condition()):
         assert time.monotonic() < deadline, "timed out"
-        time.sleep(0.02)
+        time.sleep(0.05)
     return value
 
 
-def end(process: "subprocess.Popen[bytes]") -> None:
+def end(process: Process) -> None:
     process.terminate()
     with suppress(subprocess.TimeoutExpired):
         process.wait(20)
@@ -38,117 +41,178 @@ def end(process: "subprocess.Popen[bytes]") -> None:
     process.wait()
 
 
-class Servers:
-    """One `fencegate up` with a proxy. The stack ends every process."""
+def free_ports(count: int) -> int:
+    """Returns the first of some ports in a row, below those that the kernel assigns."""
+    while True:
+        first = random.randrange(20_000, 30_000)
+        with suppress(OSError), ExitStack() as sockets:
+            for port, kind in itertools.product(range(first, first + count), (socket.SOCK_STREAM, socket.SOCK_DGRAM)):
+                sockets.enter_context(socket.socket(type=kind)).bind(("127.0.0.1", port))
+            return first
+
+
+class Servers(ABC):
+    """The stack ends every process."""
+
+    has_tls: bool
+    principal: str
+    secret: str
+    port: int
+    raw: Any
+    operator: list[str]  # The options with which a command finds the servers, and logs in as their operator.
 
     def __init__(self, fencegate: str, directory: Path, stack: ExitStack) -> None:
         self.directory = directory
+        self.login = directory / "app.login"
+        self.certificate, self.key = directory / "tls.crt", directory / "tls.key"
+        self.tls_settings = (f"proxy.tls.certificate={self.certificate}", f"proxy.tls.key={self.key}")
         self._fencegate = fencegate
         self._stack = stack
-        self._starts = 0
+        self._logs: dict[Process, Path] = {}
+        self._environment = ENVIRONMENT | {
+            "FENCEGATE_CACHE": str(directory / "cache"),
+            "XDG_STATE_HOME": str(directory / "state"),
+        }
         # A killed process cannot remove its shared memory.
         self._memory = stack.enter_context(TemporaryDirectory(prefix="fencegate-clients-", dir="/dev/shm"))
-        users = directory / "users"
-        self.command("credentials", str(users), "add", "alice", "--stdin", stdin=SECRET)
-        (directory / "login").write_text(f"# A comment\r\nalice:{SECRET}\r\n")
-        (directory / "login").chmod(0o600)
-        settings = (f"sequencer.credentials.file={users}", f"gateway.credentials.file={users}")
-        self.port = self._start("up", *settings, "sequencer.operator=alice")[1]
-        self.raw: Any = redis.Redis("127.0.0.1", self.port, username="alice", password=SECRET, decode_responses=True)
-        stack.callback(self.raw.close)
+        request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test -addext"
+        files = ["-out", str(self.certificate), "-keyout", str(self.key)]
+        command = ["openssl", *request.split(), "subjectAltName=IP:127.0.0.1,DNS:shop_locks", *files]
+        subprocess.run(command, check=True, capture_output=True)
 
-    def command(self, *words: str, stdin: str = "") -> None:
-        environment = ENVIRONMENT | {"FENCEGATE_CACHE": str(self.directory / "cache")}
-        subprocess.run([self._fencegate, *words], input=stdin, text=True, env=environment, check=True, timeout=TIMEOUT)
+    def command(self, *words: str, stdin: str = "") -> str:
+        command = [self._fencegate, *words]
+        return subprocess.check_output(command, input=stdin, text=True, env=self._environment, timeout=TIMEOUT)
 
-    def url(self, *ports: int, scheme: str = "tcp") -> str:
+    def url(self, *ports: int) -> str:
+        return f"{self.anonymous_url(*ports)}&credentials={self.login}"
+
+    def anonymous_url(self, *ports: int) -> str:
         hosts = ",".join(f"127.0.0.1:{port}" for port in ports or [self.port])
-        order = "&order=listed" if len(ports) > 1 else ""
-        return f"fencegate+{scheme}://{hosts}?credentials={self.directory / 'login'}{order}"
+        if self.has_tls:
+            return f"fencegate+tls://{hosts}?order=listed&ca={self.certificate}"
+        return f"fencegate+tcp://{hosts}?order=listed"
 
-    def waiters(self, name: str) -> int:
+    def use_proxy(self, port: int) -> None:
+        self.port = port
+        tls: dict[str, Any] = {"ssl": self.has_tls, "ssl_ca_certs": str(self.certificate)}
+        self.raw = redis.Redis("127.0.0.1", port, username=self.principal, password=self.secret, protocol=2, **tls)
+        self._stack.callback(self.raw.close)
+        self.raw.ping()  # The first login is slow.
+
+    def lease(self, name: str, field: str) -> int:
+        """Returns a number from `FG.HOLDER`, or 0 if the lock is free."""
         reply = self.raw.execute_command("FG.HOLDER", name)
-        return int(reply["waiters"] if isinstance(reply, dict) else reply[reply.index("waiters") + 1])
+        return int(reply[reply.index(field.encode()) + 1]) if reply else 0
 
-    def start_proxy(self, *settings: str) -> "tuple[subprocess.Popen[bytes], int]":
-        return self._start("proxy", *settings)
+    def start_proxy(self, *settings: str) -> tuple[Process, int]:
+        process = self._start(self._proxy_command(), "proxy.listen=127.0.0.1:0", "proxy.login.required=true", *settings)
+        return process, self._await_port(process)
 
-    def _start(self, role: str, *settings: str) -> "tuple[subprocess.Popen[bytes], int]":
-        self._starts += 1
-        log = self.directory / f"{role}-{self._starts}.log"
-        settings += ("proxy.listen=127.0.0.1:0", "proxy.login.required=true", f"memory.directory={self._memory}")
-        command = [self._fencegate, role, "--dir", str(self.directory / "data"), *(f"--set={s}" for s in settings)]
-        environment = ENVIRONMENT | {"FENCEGATE_CACHE": str(self.directory / "cache")}
+    @abstractmethod
+    def verify_journal(self) -> None: ...
+
+    @abstractmethod
+    def _proxy_command(self) -> list[str]: ...
+
+    def _start(self, words: list[str], *settings: str) -> Process:
+        log = self.directory / f"{words[0]}-{len(self._logs)}.log"
+        options = [f"--set={setting}" for setting in (*settings, f"memory.directory={self._memory}")]
         with log.open("w") as output:
-            process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output, env=environment)
+            streams: dict[str, Any] = {"stdin": subprocess.DEVNULL, "stdout": output, "stderr": output}
+            process: Process = subprocess.Popen([self._fencegate, *words, *options], env=self._environment, **streams)
+        self._logs[process] = log
         self._stack.callback(end, process)
+        return process
 
-        def port() -> re.Match[str] | None:
-            assert process.poll() is None, log.read_text()
-            return re.search(r"^READY .*proxy\.listen=127\.0\.0\.1:(\d+)\s", log.read_text(), re.MULTILINE)
+    def _await_line(self, process: Process, pattern: str) -> re.Match[str]:
+        def line() -> re.Match[str] | None:
+            assert process.poll() is None, self._logs[process].read_text()
+            return re.search(pattern, self._logs[process].read_text(), re.MULTILINE)
 
-        return process, int(until(port)[1])
+        return until(line, START_TIMEOUT)
+
+    def _await_port(self, process: Process) -> int:
+        return int(self._await_line(process, r"^READY .*proxy\.listen=127\.0\.0\.1:(\d+)\s")[1])
 
 
-class Relay(socketserver.ThreadingTCPServer):
-    """Forwards connections to a proxy. It closes one in place of the reply to each command in `losses`, once."""
+class Up(Servers):
+    has_tls = False
+    principal = "alice"
+    secret = "a secret: with @ and %"
 
-    daemon_threads = True
+    def __init__(self, fencegate: str, directory: Path, stack: ExitStack) -> None:
+        super().__init__(fencegate, directory, stack)
+        self._data = directory / "data"
+        self.operator = [f"--dir={self._data}", f"--set=client.credentials.file={self.login}"]
+        users = directory / "users"
+        self.command("credentials", str(users), "add", self.principal, "--stdin", stdin=self.secret)
+        self.login.write_text(f"# A comment\r\n{self.principal}:{self.secret}\r\n")
+        self.login.chmod(0o600)
+        process = self._start(
+            ["up", f"--dir={self._data}"],
+            f"sequencer.credentials.file={users}",
+            f"gateway.credentials.file={users}",
+            f"sequencer.operator={self.principal}",
+            "proxy.listen=127.0.0.1:0",
+            "proxy.login.required=true",
+        )
+        self.use_proxy(self._await_port(process))
 
-    def __init__(self, proxy_port: int) -> None:
-        super().__init__(("127.0.0.1", 0), socketserver.BaseRequestHandler)
-        self.port: int = self.socket.getsockname()[1]
-        self.losses: list[bytes] = []
-        self.secrets: list[bytes] = []  # If there are any, only these log in, each in place of the real one.
-        self.refusals = 0
-        self.is_silent = False
-        self.append_delay = 0.0  # In seconds, as if commits were slow.
-        self.appends = 0
-        self.dropped_replies: list[bytes] = []
-        self.flowing = threading.Event()  # Requests wait while it is clear.
-        self.flowing.set()
-        self.delayed_replies: list[bytes] = []
-        self.connections: list[socket.socket] = []
-        self._proxy_port = proxy_port
-        threading.Thread(target=self.serve_forever, daemon=True).start()
+    def verify_journal(self) -> None:
+        self.command("audit", str(self._data), "--verify")
 
-    def __exit__(self, *_: object) -> None:
-        self.shutdown()
-        self.server_close()
+    def _proxy_command(self) -> list[str]:
+        return ["proxy", f"--dir={self._data}"]
 
-    def close_connections(self) -> None:
-        """Keeps listening, like a stopping proxy."""
-        for connection in self.connections:
-            with suppress(OSError):
-                connection.shutdown(socket.SHUT_RDWR)
 
-    def _translate_login(self, request: bytes) -> bytes:
-        login = re.search(rb"(?<=\nalice\r\n)\$\d+\r\n(.*)\r\n", request)
-        if not (login and self.secrets):
-            return request
-        secret = SECRET.encode() if login[1] in self.secrets else b"wrong"
-        self.refusals += secret == b"wrong"
-        return request.replace(login[0], b"$%d\r\n%s\r\n" % (len(secret), secret))
+class Hosts(Servers):
+    """Three hosts of `fencegate server`, with default settings."""
 
-    def finish_request(self, request: Any, client_address: Any) -> None:
-        self.connections.append(request)
-        with suppress(OSError), socket.create_connection(("127.0.0.1", self._proxy_port)) as proxy:
-            loss = None
-            while data := (source := select.select([request, proxy], [], [])[0][0]).recv(65536):
-                if source is request:
-                    loss = next((command for command in self.losses if command in data.upper()), None)
-                    is_delayed = not self.flowing.is_set() and self.flowing.wait()
-                    if b"FG.APPEND" in data.upper():
-                        self.appends += 1
-                        time.sleep(self.append_delay)
-                    proxy.sendall(self._translate_login(data))
-                    if is_delayed and b"FG." in data.upper():
-                        self.delayed_replies.append(proxy.recv(65536))
-                elif loss:
-                    with suppress(ValueError):
-                        self.losses.remove(loss)
-                    return
-                elif self.is_silent:
-                    self.dropped_replies.append(data)
-                else:
-                    request.sendall(data)
+    has_tls = True
+
+    def __init__(self, fencegate: str, directory: Path, stack: ExitStack) -> None:
+        super().__init__(fencegate, directory, stack)
+        first = free_ports(48)
+        self.ports = [first + 20 + host for host in range(3)]
+        self.processes: dict[int, Process] = {}
+        members = ",".join(f"127.0.0.1:{first + 6 * host}" for host in range(3))
+        secret, config = directory / "cluster.secret", directory / "cluster.properties"
+        config.write_text(
+            "\n".join([f"cluster.members={members}", f"cluster.secret.file={secret}", *self.tls_settings])
+        )
+        self.operator = [f"--config={config}"]
+        self.command("server", "secret", str(secret), f"--client={self.login}")
+        self.principal, self.secret = re.findall(r"^(\w+):(.*)", self.login.read_text(), re.MULTILINE)[0]
+        self.command("server", "create", *self._options(0))
+        self.start(0, 1, 2)
+        self.command("sequencer", "access", "allow", self.principal, "", "acquire", "watch", *self.operator)
+        self.use_proxy(self.ports[0])
+
+    def start(self, *hosts: int) -> None:
+        for host in hosts:
+            process = self._start(["server", *self._options(host)], f"proxy.listen=127.0.0.1:{self.ports[host]}")
+            self.processes[host] = process
+            self._stack.callback(process.kill)  # The last hosts would try to hand over to each other.
+        for host in hosts:
+            self._await_line(self.processes[host], "^READY")
+
+    def leader(self) -> int:
+        """Waits until the cluster is healthy, and returns the host of the sequencer's leader."""
+
+        def status() -> str | None:
+            with suppress(subprocess.CalledProcessError):
+                return self.command("status", "--json", *self.operator)
+            return None
+
+        servers = map(json.loads, until(status).splitlines())
+        return [server["leader"] for server in servers if server["role"] == "sequencer"].index(True)
+
+    def verify_journal(self) -> None:
+        self.command("audit", str(self.directory / f"host{self.ports.index(self.port)}"), "--verify")
+
+    def _options(self, host: int) -> list[str]:
+        return [*self.operator, f"--node={host}", f"--dir={self.directory}/host{host}"]
+
+    def _proxy_command(self) -> list[str]:
+        return ["proxy", *self.operator, f"--dir={self.directory}/proxy{len(self._logs)}"]

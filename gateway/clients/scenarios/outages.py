@@ -1,0 +1,59 @@
+"""Scenarios in which the servers are out of reach, or a lock ends without its holder."""
+
+from harness import TTL, Run, equal, scenario
+
+
+@scenario
+def outage_is_not_contention(run: Run) -> None:
+    (relay, client), name = run.relayed_client("&timeout=3s"), run.name
+    relay.is_silent = True
+    patient = client.start("lock", f"{name}/patient")
+    calls = [client.start("lock", name, timeout=timeout) for timeout in (0, 0.5) for _ in range(40)]
+    calls += [client.start(op, name) for op in ("read", "last", "holder", "bookmark") for _ in range(20)]
+    equal({client.failure(call) for call in calls}, {"Unreachable"})
+    relay.is_silent = False
+    client.result(patient)
+
+
+@scenario
+def outage_loses_only_locks_with_a_shorter_ttl(run: Run) -> None:
+    (relay, client), short = run.relayed_client(), f"{run.name}/short"
+    client.call("lock", run.name)
+    token = client.call("lock", short, ttl=TTL)
+    relay.is_silent = True
+    equal(client.result(f"lost {short}"), "LEASE_LOST")
+    equal(client.error("release", short), "LockLost")
+    relay.is_silent = False
+    relay.close_connections()
+    equal(client.call("write", run.name, payloads=["kept"]), 0)
+    assert int(client.call("lock", short)) > int(token)
+
+
+@scenario
+def loss_that_only_the_next_command_shows(run: Run) -> None:
+    (relay, client), name = run.relayed_client(), run.name
+    for op, arguments in (("release", {}), ("extend", {"ttl": 60})):
+        client.call("lock", name, ttl=3600, renew=False)
+        run.servers.raw.execute_command("FG.RELEASE", relay.ticket, "AFTER", 1)
+        equal(client.error(op, name, **arguments), "LockLost")
+        client.call("release", name)
+
+
+@scenario
+def unusable_proxies(run: Run) -> None:
+    refusing, silent = run.relay(), run.relay()
+    refusing.secrets = [b"another"]
+    client = run.client(run.servers.url(refusing.port, silent.port, run.servers.port))
+    silent.is_silent = True
+    client.call("lock", run.name, timeout=4)
+
+
+@scenario
+def slow_link(run: Run) -> None:
+    relay, client = run.relayed_client("&timeout=3s")
+    payloads = ["x" * 1000] * 400
+    client.call("lock", run.name, ttl=2 * TTL)
+    relay.bytes_per_second = 125_000
+    equal(client.call("write", run.name, payloads=payloads), 0)
+    equal(client.payloads(run.name), payloads)
+    equal((relay.commands[b"FG.APPEND"], client.call("is_held", run.name)), (1, True))

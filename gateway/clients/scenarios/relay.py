@@ -1,0 +1,154 @@
+"""A relay between a package and a proxy, which loses, delays and changes commands and replies."""
+
+import asyncio
+import ssl
+import threading
+from collections import Counter
+from concurrent.futures import Future
+from contextlib import suppress
+from typing import Any
+
+from servers import Servers
+
+CHUNK_LENGTH = 16 * 1024
+
+
+async def read_value(stream: asyncio.StreamReader) -> tuple[Any, bytes]:
+    """Returns the next value of the Redis protocol, and its bytes."""
+    line = await stream.readuntil(b"\r\n")
+    if line.startswith(b"*"):
+        elements = [await read_value(stream) for _ in range(int(line[1:]))]
+        return [value for value, _ in elements], line + b"".join(data for _, data in elements)
+    if line.startswith(b"$") and int(line[1:]) >= 0:
+        data = await stream.readexactly(int(line[1:]) + 2)
+        return data[:-2], line + data
+    return line[1:-2], line
+
+
+class Relay:
+    """It has TLS on both sides if the servers have. Scenarios set its fields from their own threads."""
+
+    def __init__(self, servers: Servers) -> None:
+        self.servers = servers
+        self.losses: list[bytes] = []  # A connection is closed in place of the reply to each of these, once.
+        self.delays: dict[bytes, float] = {}  # Of the replies to these commands, as if commits were slow.
+        self.secrets: list[bytes] = []  # If there are any, only these log in, each in place of the real one.
+        self.bytes_per_second = 0
+        self.is_silent = False
+        self.is_of_earlier_release = False
+        self.flowing = threading.Event()  # Requests wait while it is clear.
+        self.flowing.set()
+
+        self.commands: Counter[bytes] = Counter()
+        self.refusals = 0
+        self.ticket = b""  # Of the latest grant.
+        self.dropped_replies: list[bytes] = []
+        self.delayed_replies: list[bytes] = []
+        self.connections: list[asyncio.StreamWriter] = []
+
+        self._stopped = asyncio.Event()
+        port: Future[int] = Future()
+        threading.Thread(target=asyncio.run, args=(self._serve(port),), daemon=True).start()
+        self.port = port.result()
+
+    def close(self) -> None:
+        self.flowing.set()
+        self.close_connections()
+        self._loop.call_soon_threadsafe(self._stopped.set)
+
+    def close_connections(self) -> None:
+        """Keeps listening, like a stopping proxy."""
+        for connection in list(self.connections):
+            self._loop.call_soon_threadsafe(connection.transport.abort)
+
+    async def _serve(self, port: Future[int]) -> None:
+        self._loop = asyncio.get_running_loop()
+        tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+        tls.load_cert_chain(self.servers.certificate, self.servers.key)
+        server = await asyncio.start_server(self._forward, "127.0.0.1", 0, ssl=tls if self.servers.has_tls else None)
+        port.set_result(server.sockets[0].getsockname()[1])
+        await self._stopped.wait()
+        server.close()
+
+    async def _forward(self, requests: asyncio.StreamReader, client: asyncio.StreamWriter) -> None:
+        self.connections.append(client)
+        tls = ssl.create_default_context(cafile=self.servers.certificate) if self.servers.has_tls else None
+        with suppress(OSError, EOFError, asyncio.CancelledError):
+            replies, proxy = await asyncio.open_connection("127.0.0.1", self.servers.port, ssl=tls)
+            link = Link(self, client, proxy)
+            try:
+                await asyncio.gather(link.forward_requests(requests), link.forward_replies(replies))
+            finally:
+                proxy.transport.abort()
+        client.close()
+
+
+class Link:
+    """One connection through a relay."""
+
+    def __init__(self, relay: Relay, client: asyncio.StreamWriter, proxy: asyncio.StreamWriter) -> None:
+        self._relay = relay
+        self._client = client
+        self._proxy = proxy
+        self._requests: list[tuple[bytes, asyncio.Future[bytes]]] = []
+
+    async def forward_requests(self, stream: asyncio.StreamReader) -> None:
+        relay = self._relay
+        while True:
+            words, _ = await read_value(stream)
+            command, reply = words[0].upper(), asyncio.Future[bytes]()
+            relay.commands[command] += 1
+            self._requests.append((command, reply))
+            is_delayed = not relay.flowing.is_set() and await asyncio.to_thread(relay.flowing.wait)
+            encoded = [b"$%d\r\n%s\r\n" % (len(word), word) for word in self._translate(command, words)]
+            await self._send(self._proxy, b"*%d\r\n" % len(encoded) + b"".join(encoded))
+            if is_delayed:  # The client may have left, and the proxy must still run the command.
+                relay.delayed_replies.append(await reply)
+
+    def _translate(self, command: bytes, words: list[bytes]) -> list[bytes]:
+        relay = self._relay
+        if command == b"AUTH" and relay.secrets:
+            is_accepted = words[1] == b"alice" and words[2] in relay.secrets
+            relay.refusals += not is_accepted
+            return [command, relay.servers.principal.encode(), relay.servers.secret.encode() if is_accepted else b"no"]
+        if relay.is_of_earlier_release and command in (b"FG.MULTIPLEX", b"FG.LASTEND"):
+            return [b"FG.UNKNOWN"]
+        if relay.is_of_earlier_release and command in (b"FG.RENEW", b"FG.RELEASE") and len(words) > 2:
+            return [*words, b"too many"]
+        return words
+
+    async def forward_replies(self, stream: asyncio.StreamReader) -> None:
+        relay = self._relay
+        is_multiplexed = False
+        while True:
+            value, data = await read_value(stream)
+            if is_multiplexed:
+                (command, reply), value = self._requests[int(value[0])], value[1]
+            else:
+                command, reply = self._requests.pop(0)
+                is_multiplexed = (command, value) == (b"FG.MULTIPLEX", b"OK")
+            if not reply.cancelled():
+                reply.set_result(data)
+            if command == b"FG.ACQUIRE" and isinstance(value, list) and value:
+                relay.ticket = value[0]
+            if command in relay.losses:
+                relay.losses.remove(command)
+                raise EOFError
+            if relay.is_silent:
+                relay.dropped_replies.append(data)
+            elif delay := relay.delays.get(command):
+                asyncio.get_running_loop().call_later(delay, write, self._client, data)
+            else:
+                await self._send(self._client, data)
+
+    async def _send(self, stream: asyncio.StreamWriter, data: bytes) -> None:
+        for start in range(0, len(data), CHUNK_LENGTH):
+            chunk = data[start : start + CHUNK_LENGTH]
+            if rate := self._relay.bytes_per_second:
+                await asyncio.sleep(len(chunk) / rate)
+            write(stream, chunk)
+
+
+def write(stream: asyncio.StreamWriter, data: bytes) -> None:
+    if not stream.is_closing():
+        stream.write(data)
