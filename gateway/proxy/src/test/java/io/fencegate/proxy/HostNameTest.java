@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Host names that the JDK's TLS refuses: those with an underscore or a final dot. */
 @Tag("jdk")
@@ -51,14 +50,18 @@ class HostNameTest {
 
     /** A JVM reads the properties for its hosts file and its TLS extensions only once. */
     @ParameterizedTest
-    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    @CsvSource({"TLSv1.2, true", "TLSv1.3, false"})
     @Tag("system")
-    void onlyACertifiedNameConnects(final String protocol, @TempDir final Path directory) throws Exception {
+    void onlyACertifiedNameConnects(final String protocol, final boolean isJdkProxy, @TempDir final Path directory)
+            throws Exception {
         final Path hosts = Files.writeString(
                 directory.resolve("hosts"), "127.0.0.1 localhost shop_locks shop_locks. other_locks\n");
         final Path output = directory.resolve("output");
         final List<String> command = Jvm.command(
-                Handshakes.class, "-Djdk.net.hosts.file=" + hosts, "-Djdk.tls.client.protocols=" + protocol);
+                Handshakes.class,
+                "-Djdk.net.hosts.file=" + hosts,
+                "-Djdk.tls.client.protocols=" + protocol,
+                "-Dio.netty.handler.ssl.noOpenSsl=" + isJdkProxy);
         command.add(directory.toString());
         final Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
