@@ -51,6 +51,10 @@ final class Heartbeats {
         delayMaxNs = maxNs;
     }
 
+    long announcedDelayNs() {
+        return announcedDelayNs;
+    }
+
     long loadDelayNs() {
         return Math.min(announcedDelayNs, delayMaxNs);
     }

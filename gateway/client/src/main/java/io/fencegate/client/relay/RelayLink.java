@@ -304,7 +304,7 @@ public final class RelayLink implements AutoCloseable {
                 .start(nowNs + Math.min(plan.untilRenewalNs(nowNs), isIdle ? Heartbeats.IDLE_INTERVAL_NS : 0));
     }
 
-    private boolean isOutageLong(final long nowNs) {
+    boolean isOutageLong(final long nowNs) {
         if (nowNs - checkedNs < OUTAGE_CHECK_NS) {
             return false;
         }
@@ -315,7 +315,7 @@ public final class RelayLink implements AutoCloseable {
         if (!isMissed || !wasServerMissed) {
             // In a long election all clients miss the server, and must not all connect to another proxy at once.
             servedNs = nowNs + loadDelayNs() + randomUpTo(loadDelayNs());
-            outageMaxNs = outageFirstNs;
+            outageMaxNs = Math.min(outageFirstNs + heartbeats.announcedDelayNs(), OUTAGE_FIRST_NS);
         }
         wasServerMissed = isMissed;
         return nowNs - servedNs > Math.max(outageMaxNs, outageMaxNs / 2 + exchangeDelayNs());

@@ -140,6 +140,17 @@ class RelayLinkTest {
     }
 
     @Test
+    void aShortTimeoutDoesNotMakeTheClientsOfABusyProxyMoveInAnElection() {
+        final long secondNs = TimeUnit.SECONDS.toNanos(1);
+        link.fitTo(secondNs).limitLoadDelay(secondNs / 3);
+        link.watch(() -> true);
+        final long startNs = System.nanoTime() + secondNs;
+        for (int seconds = 0; seconds <= 5; seconds++) {
+            assertFalse(link.isOutageLong(startNs + seconds * secondNs), "after " + seconds + " s");
+        }
+    }
+
+    @Test
     void aReconnectTakesAProxyThatIsNotReady() throws Exception {
         hasCaller = true;
         current.close();
