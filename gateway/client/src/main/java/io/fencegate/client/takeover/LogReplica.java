@@ -3,6 +3,7 @@ package io.fencegate.client.takeover;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.HistoryChangedException;
 import io.fencegate.client.error.HistoryTrimmedException;
+import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StateFailedException;
@@ -161,8 +162,8 @@ public final class LogReplica {
                     }
                 }
             }
-        } catch (final NotReachableException unreachable) {
-            throw unreachable;
+        } catch (final NotReachableException | LoginRefusedException notConnected) {
+            throw notConnected;
         } catch (final FencegateException fatal) {
             throw stop(fatal);
         } finally {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.client.error.HistoryChangedException;
 import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.InDoubtException;
+import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StateFailedException;
@@ -22,6 +23,7 @@ import io.fencegate.client.session.writer.GatewayIdentity;
 import io.fencegate.client.session.writer.ResourceTail;
 import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.core.login.LoginRefusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -38,6 +40,7 @@ class LogReplicaTest {
     private final Node holder = new Node();
     private final Node standby = new Node();
     private boolean isGatewayDown;
+    private boolean isLoginRefused;
     private Error atStart;
     private Error afterPoll;
 
@@ -390,6 +393,16 @@ class LogReplicaTest {
     }
 
     @Test
+    void aLogCatchesUpOnceItsRefusedLoginIsCorrected() {
+        resource.append("a");
+        isLoginRefused = true;
+        assertThrows(LoginRefusedException.class, standby.replica::catchUp);
+        isLoginRefused = false;
+        standby.replica.catchUp();
+        assertEquals(List.of("a"), standby.entries);
+    }
+
+    @Test
     void aHolderThatCouldNotStartToFollowDoesSoLater() {
         final Writer writer = holder.takeOver();
         atStart = new OutOfMemoryError("planted");
@@ -482,6 +495,9 @@ class LogReplicaTest {
 
         @Override
         public RecordQueue take() {
+            if (isLoginRefused) {
+                throw new LoginRefusedException(LoginRefusal.WRONG_CREDENTIALS, "alice", "refusedBy=proxy");
+            }
             RecordQueue records;
             do {
                 if (isGatewayDown) {
