@@ -44,8 +44,9 @@ class AeronBoundaryTest {
             + "|java\\.lang\\.reflect\\.\\w+\\.(?:setAccessible|trySetAccessible)"
             + "|java\\.lang\\.invoke\\.MethodHandles\\.privateLookupIn");
 
-    /** Bytecode does not show the target of reflection. These classes use it on the JDK or on Fencegate's classes. */
-    private static final Set<String> REFLECTING_ON_OTHERS = Set.of("JvmSetup", "Preloader", "UserCommand");
+    /** Bytecode does not show the target of reflection. These classes use it on the JDK, pgjdbc or Fencegate's classes. */
+    private static final Set<String> REFLECTING_ON_OTHERS =
+            Set.of("JvmSetup", "PostgresDriverGuard", "Preloader", "UserCommand");
 
     private static final Pattern TEXT_MATCHES = Pattern.compile(
             "java\\.lang\\.String\\.(?:contains|startsWith|endsWith|matches|indexOf|equals|equalsIgnoreCase)"
