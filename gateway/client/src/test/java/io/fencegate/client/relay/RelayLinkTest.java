@@ -164,7 +164,9 @@ class RelayLinkTest {
         link = replaceLink();
         final SocketChannel unready = accept(0);
         greet(unready, "first " + RelayProtocol.UNREADY);
-        greet(accept(1), "second");
+        final SocketChannel ready = accept(1);
+        assertNull(link.memberCounts(), "it has used the first proxy");
+        greet(ready, "second");
         awaitClose(unready);
         runUntil(link::isConnected);
     }
