@@ -53,6 +53,10 @@ class _Ids:
             lent_by_name.pop(name, None)
 
 
+class _NameQueue(Semaphore):
+    contended_at = -math.inf  # When the sequencer last replied to one of its acquires.
+
+
 class Acquirer:
     """Runs on the reactor."""
 
@@ -61,7 +65,7 @@ class Acquirer:
         self._clean_up = clean_up
         self._ids = _Ids()
         self._serials = itertools.count()
-        self._queues: dict[tuple[str, bool], Semaphore] = {}
+        self._queues: dict[tuple[str, bool], _NameQueue] = {}
         self._running = 0
         self._outage_until = 0.0
 
@@ -70,17 +74,23 @@ class Acquirer:
         is_try = request.timeout == 0
         end = math.inf if request.timeout is None else request.called_at + request.timeout
         exchange = Exchange(self._pool, None if is_try else end + _GRACE, self._short_attempt(request))
+        return self._acquire_in_turn(exchange, request, end, is_try)
+
+    def _acquire_in_turn(
+        self, exchange: Exchange, request: LockRequest, end: float, is_try: bool
+    ) -> Operation[tuple[Lease, Job]]:
         lane = self._pool.lanes["FG.ACQUIRE"]
         key = (request.name, is_try)
-        queue = self._queues.setdefault(key, Semaphore(_ACQUIRES_PER_NAME_MAX))
+        queue = self._queues.setdefault(key, _NameQueue(_ACQUIRES_PER_NAME_MAX))
         is_admitted = False
         try:
             if is_try:
                 yield from exchange.enter(queue, lane)
             elif not (yield from queue.acquire(lambda: end)):
-                if not lane.is_responsive:
-                    raise Unreachable("UNREACHABLE", f"Earlier acquires have no reply: resource={request.name}")
-                raise _taken(request)
+                if monotonic() - queue.contended_at < BLOCK_MS / 1000 + _GRACE:
+                    raise _taken(request)
+                # Only the sequencer can show that the lock is taken, and that this is no outage.
+                return (yield from self._acquire_in_turn(exchange, request, end, is_try=True))
             is_admitted = True
             self._running += 1
             return (yield from self._acquire_with_id(exchange, request, end))
@@ -88,8 +98,8 @@ class Acquirer:
             if is_admitted:
                 self._running -= 1
                 queue.release()
-            if not queue.holders:
-                self._queues.pop(key, None)
+            if not queue.holders and self._queues.get(key) is queue:
+                del self._queues[key]
 
     def _short_attempt(self, request: LockRequest) -> float | None:
         """Splits a short wait among the proxies, so that a silent one does not use all of it."""
@@ -140,6 +150,8 @@ class Acquirer:
         while True:
             block_ms = math.ceil(max(min(block_ms, (block_end - monotonic()) * 1000), POLL_MS))
             reply = yield from exchange.send("FG.ACQUIRE", *arguments, "BLOCK", block_ms, block_ms=block_ms)
+            if queue := self._queues.get((request.name, False)):
+                queue.contended_at = monotonic()
             if not isinstance(reply, int):  # Otherwise it is the position in the queue.
                 break
             if monotonic() >= block_end:
