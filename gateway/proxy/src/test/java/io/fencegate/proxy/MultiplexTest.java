@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.proxy.FakeBackend.Pending;
 import io.fencegate.proxy.backend.Renewed;
+import io.fencegate.proxy.backend.StoredRecord;
 import io.fencegate.proxy.connection.ConnectionLimits;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +46,26 @@ class MultiplexTest extends ProxyFixture {
         expectError(limit + 1, "OVERLOADED");
         assertEquals("[:" + (limit + 2) + " +PONG]", client.reply());
         assertEquals(limit, backend.calls.size());
+    }
+
+    @Test
+    void followersThatWakeTogetherDoNotEndTheConnection() throws IOException {
+        final int followers = 300;
+        final List<StoredRecord> page = List.of(new StoredRecord(0, 7, new byte[1 << 20]));
+        client.write("FG.APPEND t 0 x\n" + BLOCKED_READ.repeat(followers));
+        final Pending append = backend.expect("append t 0 [x]");
+        Await.until(() -> backend.calls.size() == followers);
+        backend.runOnLoop(() -> {
+            backend.calls.forEach(read -> read.succeedNow(page));
+            append.succeedNow(0L);
+        });
+
+        int pages = 0;
+        for (int i = 0; i < followers; i++) {
+            pages += client.reply().startsWith("[:" + (i + 2) + " -OVERLOADED ") ? 0 : 1;
+        }
+        assertTrue(pages > 0 && pages <= 16, "pages=" + pages);
+        assertEquals("[:1 :0]", client.reply());
     }
 
     @Test

@@ -92,6 +92,13 @@ public final class Call {
         return isDone() && outcome.value instanceof Acquired acquired ? acquired.ticket() : null;
     }
 
+    /** Replaces the records of a multiplexed read with {@code BLOCK}, which is done. Any other call keeps its reply. */
+    public void refuseFollowedRecords(final Failure refusal) {
+        if (isMultiplexed() && mayBlock && command == Command.READ && !isFailed()) {
+            outcome.failure = refusal;
+        }
+    }
+
     public void encodeReply(final ReplyEncoder encoder) {
         if (isMultiplexed()) {
             encoder.array(2).integer(number);

@@ -26,6 +26,8 @@ final class Connection {
             "PIPELINE_FULL",
             "not run, because too many earlier requests await their replies; send shorter pipelines,"
                     + " and give WAIT and BLOCK a connection of their own");
+    private static final Failure REPLIES_FULL =
+            new Failure("OVERLOADED", "too many replies of this connection are unsent; repeat the read without BLOCK");
 
     /** A connection only moves down this list. */
     private enum State {
@@ -285,6 +287,10 @@ final class Connection {
             }
             if (call.acquiredTicket() != null) {
                 undeliveredTicket = call.acquiredTicket();
+            }
+            if (writer.memory() >= ConnectionLimits.REPLIES_MEMORY_MAX) {
+                // One append may wake thousands of followers, and each would add a copy of it.
+                call.refuseFollowedRecords(REPLIES_FULL);
             }
             call.encodeReply(owner.encoder().wrap(writer.buffer(), session.isResp3()));
             owner.countReply(call.isFailed());

@@ -22,7 +22,7 @@ public record ConnectionLimits(int connections, long idleTimeoutNs, long memoryM
     /** The limit instead while half of {@code memoryMax} is in use. */
     static final int PIPELINE_MEMORY_MAX_IF_SCARCE = 64 * 1024;
 
-    /** The unsent replies of a client that sends a long pipeline before it reads. */
+    /** The unsent replies of a client that sends a long pipeline before it reads, or that has many followers. */
     static final int REPLIES_MEMORY_MAX = 16 * 1024 * 1024;
 
     static final int REQUEST_LENGTH_MAX_BEFORE_LOGIN = 4 * 1024;
