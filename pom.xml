@@ -76,7 +76,7 @@
         <sbe.version>1.38.1</sbe.version>
         <!-- Chronicle Queue: the journal's memory-mapped files; without chronicle-analytics, which phones home. -->
         <chronicle-queue.version>2026.4</chronicle-queue.version>
-        <!-- BouncyCastle: reads the proxy's PEM keys; in tests, the reference for seals and logins. -->
+        <!-- BouncyCastle: in tests, creates certificates and is the reference for seals and logins. -->
         <bouncycastle.version>1.87</bouncycastle.version>
         <!-- HdrHistogram: latency without coordinated omission. -->
         <hdrhistogram.version>2.2.2</hdrhistogram.version>

@@ -164,7 +164,7 @@
                                 <licenseMerge>Apache-2.0|Apache License, Version 2.0|Apache License v2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
                                 <licenseMerge>LGPL-2.1|LGPL-2.1-only|LGPL, version 2.1</licenseMerge>
                                 <licenseMerge>LGPL-3.0|GNU Lesser General Public License version 3</licenseMerge>
-                                <licenseMerge>MIT|MIT License|Bouncy Castle Licence</licenseMerge>
+                                <licenseMerge>MIT|MIT License</licenseMerge>
                             </licenseMerges>
                             <includedLicenses>
                                 <includedLicense>Apache-2.0</includedLicense>

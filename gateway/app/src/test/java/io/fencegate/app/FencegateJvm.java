@@ -6,9 +6,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -36,17 +33,7 @@ public final class FencegateJvm {
     /** An archive covers only jars, so this one holds the product's classes that the build has not packaged yet. */
     private static final Path UNPACKAGED = DIRECTORY.resolve("unpackaged.jar");
 
-    /** Every JVM would verify the signature of Bouncy Castle's jar, and an archive takes no signed classes. */
-    private static final Path SIGNED = Stream.of(Jvm.CLASS_PATH.split(File.pathSeparator))
-            .map(Path::of)
-            .filter(entry -> entry.getFileName().toString().startsWith("bcprov-"))
-            .findFirst()
-            .orElseThrow();
-
-    private static final Path UNSIGNED = DIRECTORY.resolve("unsigned.jar");
-
-    private static final String JARS =
-            UNPACKAGED + File.pathSeparator + classPath(true).replace(SIGNED.toString(), UNSIGNED.toString());
+    private static final String JARS = UNPACKAGED + File.pathSeparator + classPath(true);
 
     /** The archived jars must come first. */
     private static final String CLASS_PATH = JARS + File.pathSeparator + classPath(false);
@@ -88,7 +75,6 @@ public final class FencegateJvm {
                 IoUtil.delete(DIRECTORY.toFile(), false);
                 Files.createDirectory(DIRECTORY);
                 pack(classes);
-                copyUnsigned();
                 createArchive(train());
                 Files.writeString(keyFile, key);
             }
@@ -122,16 +108,6 @@ public final class FencegateJvm {
             for (final Map.Entry<String, Path> entry : classes.entrySet()) {
                 jar.putNextEntry(new JarEntry(entry.getKey()));
                 Files.copy(entry.getValue(), jar);
-            }
-        }
-    }
-
-    private static void copyUnsigned() throws IOException {
-        try (FileSystem jar = FileSystems.newFileSystem(Files.copy(SIGNED, UNSIGNED));
-                DirectoryStream<Path> signature =
-                        Files.newDirectoryStream(jar.getPath("META-INF"), "*.{MF,SF,RSA,DSA}")) {
-            for (final Path file : signature) {
-                Files.delete(file);
             }
         }
     }
