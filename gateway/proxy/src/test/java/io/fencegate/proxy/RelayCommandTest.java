@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** How a connection becomes a relay, and how that ends. */
 class RelayCommandTest extends ProxyFixture {
@@ -39,6 +41,21 @@ class RelayCommandTest extends ProxyFixture {
     private boolean reportsUnready() throws IOException {
         skip(Duration.ofSeconds(1));
         return connect().call("FG.RELAY", "1").endsWith(" UNREADY");
+    }
+
+    /** BoringSSL sends its session tickets with the first reply, and Netty completes that write late. */
+    @Test
+    void itMayFollowTheFirstReplyOverTls(@TempDir final Path directory) throws Exception {
+        final TestCertificate certificate = new TestCertificate();
+        final Path pem = TestCertificate.write(
+                directory.resolve("proxy.pem"), certificate.certificatePem() + certificate.keyPem());
+        launch(new ProxyConfig(LOOPBACK, pem, pem, null, false, false, 100, IDLE_TIMEOUT));
+        for (int i = 0; i < 20; i++) {
+            final RawClient client =
+                    connect(certificate.clientContext(null).getSocketFactory().createSocket());
+            assertEquals("+PONG", client.call("PING"));
+            assertTrue(client.call("FG.RELAY", "1").startsWith("+OK "));
+        }
     }
 
     @Test

@@ -303,7 +303,7 @@ final class Connection {
     /** The client must have read every reply and sent nothing more, because only frames may follow. */
     private void startRelay() {
         if (state != State.OPEN
-                || !writer.isEmpty()
+                || writer.hasUnflushed()
                 || pipeline.depth() > 0
                 || reader.hasUnparsedInput()
                 || reader.isInRequest()) {
@@ -337,6 +337,9 @@ final class Connection {
     }
 
     private void onWritten() {
+        if (state == State.ENDED) {
+            return;
+        }
         progressNs = isFlushing ? flushNs : owner.nowNs();
         if (writer.isComplete()) {
             undeliveredTicket = null;

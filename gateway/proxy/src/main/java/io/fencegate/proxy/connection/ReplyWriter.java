@@ -39,7 +39,12 @@ final class ReplyWriter implements ChannelFutureListener {
     }
 
     boolean isEmpty() {
-        return filling == null && sending == null && !isWriting;
+        return !hasUnflushed() && !isWriting;
+    }
+
+    /** Leaves out the last chunk. Netty may report a TLS write as complete only after the client has responded to it. */
+    boolean hasUnflushed() {
+        return filling != null || sending != null;
     }
 
     boolean isFull() {
