@@ -123,7 +123,7 @@ def acquire_that_a_proxy_delays(run: Run) -> None:
     relay.flowing.clear()
     client.call("lock", name, ttl=3600, timeout=30)
     client.call("release", name)
-    client.call("cycles", count=140)
+    client.call("burst", name, tasks=140)
     relay.flowing.set()
     until(lambda: relay.delayed_replies)
     equal(client.call("holder", name), None)
