@@ -227,9 +227,9 @@ def forked_worker(run: Run) -> None:
 @scenario
 def blocked_event_loop(run: Run) -> None:
     client, other, name = run.client(), run.client(), run.name
-    client.call("lock", name, ttl=TTL)
-    waiting = other.start("lock", name, timeout=2 * TTL)
-    client.call("block", seconds=2 * TTL)
+    client.call("lock", name, ttl=2 * TTL)
+    waiting = other.start("lock", name, timeout=3 * TTL)
+    client.call("block", seconds=3 * TTL)
     equal(other.failure(waiting), "LockTaken")
     equal(client.call("write", name, payloads=["kept"]), 0)
 
