@@ -47,6 +47,19 @@ def close_while_a_block_works(run: Run) -> None:
     run.await_free()
 
 
+@scenario_with(PYTHON)
+def close_before_a_block_and_in_an_extended_one(run: Run) -> None:
+    client, name, unentered = run.client(), run.name, f"{run.name}/unentered"
+    client.call("lock", unentered)
+    client.call("lock", name, ttl=TTL, renew=False)
+    client.call("extend", name, ttl=600)
+    client.start("work", name)
+    client.result(f"working {name}")
+    client.call("close")  # It waits for the block for longer than the TTL.
+    assert run.remaining() > 500
+    equal(client.error("work", unentered), "LockLost")
+
+
 @scenario
 def close_awaits_a_leader_that_stops(run: Run) -> None:
     leader = run.client()

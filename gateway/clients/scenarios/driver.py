@@ -162,7 +162,7 @@ class Sync:
         sockets.getaddrinfo = lambda host, *rest: resolve("127.0.0.1" if host == name else host, *rest)
 
     def work(self, name: str) -> None:
-        with self.gate.lock(name, ttl=3600):
+        with self.locks.get(name) or self.gate.lock(name, ttl=3600):
             report({"id": f"working {name}", "result": None})
             self.finished.wait()
 
@@ -326,7 +326,7 @@ class Async:
         gc.collect()
 
     async def work(self, name: str) -> None:
-        async with self.gate.lock(name, ttl=3600):
+        async with self.locks.get(name) or self.gate.lock(name, ttl=3600):
             report({"id": f"working {name}", "result": None})
             await self.finished.wait()
 

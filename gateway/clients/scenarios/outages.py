@@ -49,6 +49,14 @@ def unusable_proxies(run: Run) -> None:
 
 
 @scenario
+def wrong_secret_while_a_proxy_is_down(run: Run) -> None:
+    refusing, down = run.relay(), run.relay()
+    refusing.secrets = [b"another"]
+    down.losses = [b"AUTH"] * 100
+    equal(run.client("").error("connect", url=run.servers.url(refusing.port, down.port)), "LoginRefused")
+
+
+@scenario
 def slow_link(run: Run) -> None:
     relay, client = run.relayed_client("&timeout=3s")
     payloads = ["x" * 1000] * 400

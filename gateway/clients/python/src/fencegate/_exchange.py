@@ -5,7 +5,7 @@ import random
 from time import monotonic
 from typing import Any
 
-from ._errors import FencegateError, InDoubt, Unreachable
+from ._errors import FencegateError, InDoubt, LoginRefused, Unreachable
 from ._native import log
 from ._pool import Lane, Pool, Refused
 from ._resp import Word, encode
@@ -32,12 +32,14 @@ class Exchange:
         self.sent_at = 0.0
         self.was_repeated = False
         self.in_doubt = False
+        self._login_refusals = 0  # They add up over the repeats, so that a dead proxy hides no wrong secret.
         self._pool = pool
         self._attempt = attempt or pool.timeout / 3
 
     def send(self, command: str, *arguments: Word, block_ms: int = 0, is_idempotent: bool = True) -> Operation[Any]:
         lane = self._pool.lanes[command]
         request = encode((command, *arguments))
+        self._login_refusals = 0
         pause = 0.0
         started_at = monotonic()
         while True:
@@ -87,7 +89,8 @@ class Exchange:
                     return (yield from self._pool.call(lane, request, self._attempt, block_ms / 1000, self.deadline))
                 except Refused as refused:
                     refusals += 1
-                    if refusals == self._pool.proxy_count:
+                    self._login_refusals += isinstance(refused.error, LoginRefused)
+                    if max(refusals, self._login_refusals) == self._pool.proxy_count:
                         raise refused.error from None
         finally:
             if is_windowed:

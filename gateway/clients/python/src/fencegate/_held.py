@@ -90,6 +90,8 @@ class BaseHeldLock:
         if self._is_released:
             raise RuntimeError(f"The lock is released, so acquire it again: resource={self.name}")
         self._lease.has_job = True
+        if self._lease.closed.is_set:  # The gate has closed since the grant, so another holder may be working.
+            self._lease.check_held()
 
     def _release(self) -> Call[None]:
         self._is_released = True

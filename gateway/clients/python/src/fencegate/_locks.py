@@ -70,9 +70,7 @@ class Locks:
 
     def _keep(self, lease: Lease) -> Operation[None]:
         while not (lease.closed.is_set or lease.loss()):
-            if not lease.request.renew:
-                yield lease.closed, lease.deadline
-            elif lease.ends_with_owner and not lease.is_owned():
+            if lease.request.renew and lease.ends_with_owner and not lease.is_owned():
                 lease.lose("LEASE_LOST", "its HeldLock was garbage collected")
             else:
                 yield from self._renew_or_wait(lease, lease.deadline)
@@ -83,15 +81,17 @@ class Locks:
         self._end(lease)
 
     def _renew_or_wait(self, lease: Lease, end: float) -> Operation[None]:
-        if monotonic() < lease.renew_at:
+        if not lease.request.renew:
+            yield lease.closed, end
+        elif monotonic() < lease.renew_at:
             yield lease.closed, min(lease.renew_at, end)
         else:
             # A renewal may outlast its deadline, and the report of a loss must not wait for it.
             yield self._reactor.spawn(_renew(lease, min(end, monotonic() + self._timeout))).ended, end
 
     def _end_at_close(self, lease: Lease) -> Operation[None]:
-        end = monotonic() + lease.ttl
         yield from _await_writes(lease, _CLOSE_WAIT)
+        end = monotonic() + lease.ttl if lease.request.renew else lease.deadline
         lease.lose("LEASE_LOST", "the gate was closed")
         # The next holder's job must not start before this one has returned.
         while lease.has_job and not lease.closed.is_set and monotonic() < end:
