@@ -54,21 +54,27 @@ export class Acquire {
     return Math.ceil(Math.min(Math.max(this.#end - now(), 0), DAY_MS));
   }
 
-  /** Waits behind the gate's other acquires of the name. */
-  async awaitTurn(turns: Semaphore): Promise<void> {
-    const lane = this.pool.lanes.acquire;
-    const isContended = (): boolean => !this.isTry && !lane.failure && now() - lane.verdictAt < BLOCK_MS + GRACE_MS;
-    const deadline = (): number => {
-      if (this.isTry) {
-        return Math.max(this.#calledAt, lane.verdictAt) + this.pool.timeoutMs;
+  /** Waits behind the gate's other acquires of the name, and returns the semaphore whose permit it has taken. */
+  async awaitTurn(turnsOf: (kind: "wait" | "try") => Semaphore): Promise<Semaphore> {
+    if (!this.isTry) {
+      const waits = turnsOf("wait");
+      if (await waits.take(() => this.#end, this.cancellation)) {
+        return waits;
       }
-      return now() < this.#end || isContended() ? this.#end : this.exchange.deadline;
-    };
-    if (!(await turns.take(deadline, this.cancellation))) {
-      const failure = lane.failure ?? `Earlier acquires have no reply: resource=${this.name}`;
-      throw isContended() ? this.taken() : new UnreachableError("UNREACHABLE", failure);
     }
-    this.exchange.deadline = Math.max(this.exchange.deadline, deadline());
+    // A wait that has ended in the gate becomes a try, because only a reply shows that this is no outage.
+    const tries = turnsOf("try");
+    const lane = this.pool.lanes.acquire;
+    const deadline = (): number =>
+      this.isTry ? Math.max(this.#calledAt, lane.verdictAt) + this.pool.timeoutMs : this.exchange.deadline;
+    if (await tries.take(deadline, this.cancellation)) {
+      this.exchange.deadline = deadline();
+      return tries;
+    }
+    if (!this.isTry && !lane.failure && lane.verdictAt > this.#end) {
+      throw this.taken();
+    }
+    throw new UnreachableError("UNREACHABLE", lane.failure ?? `Earlier acquires have no reply: resource=${this.name}`);
   }
 
   /** Returns null if the sequencer has ended the wait. After an error, the request may still be queued or granted. */

@@ -121,12 +121,14 @@ export class Locks {
     }
   }
 
-  async #acquireInTurn(acquire: Acquire, isForJob: boolean): Promise<HeldLock> {
-    // A try does not queue behind acquires that wait.
-    const key = `${acquire.isTry ? "try" : "wait"} ${acquire.name}`;
+  #turnsOf(key: string): Semaphore {
     const turns = this.#turns.get(key) ?? new Semaphore(ACQUIRES_PER_NAME, () => this.#turns.delete(key));
     this.#turns.set(key, turns);
-    await acquire.awaitTurn(turns);
+    return turns;
+  }
+
+  async #acquireInTurn(acquire: Acquire, isForJob: boolean): Promise<HeldLock> {
+    const turns = await acquire.awaitTurn((kind) => this.#turnsOf(`${kind} ${acquire.name}`));
     this.#acquiring++;
     try {
       return await this.#acquire(acquire, isForJob);
