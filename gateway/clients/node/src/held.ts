@@ -30,6 +30,7 @@ export class HeldLock {
   #onEnding: (() => void) | undefined;
   #isLossSeen = false;
   #hasDeleted = false;
+  #mayHaveDelayedWrite = false;
 
   /** @internal */
   constructor(
@@ -121,6 +122,12 @@ export class HeldLock {
   /** Deletes all records. The lock stays held, and offsets start at 0 again. It is ordered, and fails, like a write. */
   async delete(): Promise<void> {
     await this.#enqueue(async () => {
+      if (this.#mayHaveDelayedWrite) {
+        // Its offset would become valid again. Only a new token fences it.
+        const reason = "a delayed copy of a write could follow the deletion, so acquire it again to delete";
+        this.#loseIfFatal(new LockLostError("LEASE_LOST", reason));
+        this.#checkNotLost();
+      }
       // ONCE makes a repeat safe, but would take a second deletion for a repeat of the first.
       const words: Words = ["FG.DELETE", this.#grant.lease.ticket];
       await this.#store(this.#hasDeleted ? words : [...words, "ONCE"], this.#hasDeleted);
@@ -202,6 +209,7 @@ export class HeldLock {
     for (;;) {
       try {
         await exchange.send(words);
+        this.#mayHaveDelayedWrite ||= exchange.isInDoubt && words[0] !== "FG.DELETE";
         return;
       } catch (error) {
         const isUnresolved = exchange.isInDoubt && hasVerdict(error, "UNREACHABLE");
