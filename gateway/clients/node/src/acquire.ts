@@ -111,7 +111,8 @@ export class Acquire {
     if (this.isTry && minimumHoldMs > 0) {
       await this.#checkTick(lease);
     }
-    if (now() >= renewalTime(lease)) {
+    // Without renewals, the time in the queue would be missing from the TTL for good.
+    if (now() >= (this.terms.renew ? renewalTime(lease) : lease.deadline - ttlMs * 0.99)) {
       await renew(lease, this.exchange);
     }
     return { name: this.name, token: BigInt(token.toString()), nextOffset, lease, holdUntil };

@@ -1,6 +1,7 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { checkName, checkOffset, checkOptions, checkType } from "./arguments.js";
 import { Cancellation } from "./cancellation.js";
-import { InDoubtError, LockLostError } from "./errors.js";
+import { hasVerdict, InDoubtError, LockLostError } from "./errors.js";
 import { BLOCK_MS, Exchange } from "./exchange.js";
 import type { HeldLock } from "./held.js";
 import { type LockOptions, Locks } from "./locks.js";
@@ -33,6 +34,7 @@ type Entry = [offset: number, token: Buffer, payload: Buffer, bookmark: Buffer, 
 type Page = [bookmark: Buffer, nextOffset: number, entries: Entry[]];
 
 const PAGE_COUNT = 1000;
+const OVERLOAD_PAUSE_MS = 500;
 const LEAD_OPTIONS = ["ttlMs", "timeoutMs", "signal"];
 const LOCK_OPTIONS = [...LEAD_OPTIONS, "minimumHoldMs", "renew"];
 
@@ -162,23 +164,38 @@ export class Gate {
       throw new TypeError('Reading begins only with the first iteration, so pass gate.bookmark(name) and not "next"');
     }
     const cancellation = this.#orClosing(options.signal);
-    for (let end = Infinity, blockMs = 0; ; blockMs = isFollowing ? BLOCK_MS : 0) {
-      const exchange = new Exchange(
-        this.#pool,
-        isFollowing ? { cancellation, deadline: Infinity, outlastsOverload: true } : { cancellation },
-      );
-      const words: Words = ["FG.READ", name, "BOOKMARK", from, "COUNT", PAGE_COUNT, "BLOCK", blockMs];
-      const [after, nextOffset, entries] = await exchange.send<Page>(words, blockMs);
+    for (let end = Infinity, isCaughtUp = false; ;) {
+      const words: Words = ["FG.READ", name, "BOOKMARK", from, "COUNT", PAGE_COUNT];
+      const [after, nextOffset, entries]: Page = await (isFollowing
+        ? this.#followedPage(words, isCaughtUp, cancellation)
+        : new Exchange(this.#pool, { cancellation }).send<Page>(words));
       for (const [offset, token, payload, bookmark, isLast] of entries) {
         const place = { bookmark: bookmark.toString(), isLastOfBatch: isLast === 1 };
         yield { offset, token: BigInt(token.toString()), payload, ...place };
       }
       from = after;
-      end = Math.min(end, nextOffset);
-      if (!isFollowing && (entries.at(-1)?.[0] ?? end) + 1 >= end) {
+      end = isFollowing ? nextOffset : Math.min(end, nextOffset);
+      isCaughtUp = (entries.at(-1)?.[0] ?? end) + 1 >= end;
+      if (isCaughtUp && !isFollowing) {
         return;
       }
     }
+  }
+
+  /** Only a follower that has caught up blocks. The others go through the window, which bounds the pages in flight. */
+  async #followedPage(words: Words, isCaughtUp: boolean, cancellation: Cancellation): Promise<Page> {
+    const options = { cancellation, deadline: Infinity };
+    if (isCaughtUp) {
+      try {
+        return await new Exchange(this.#pool, options).send([...words, "BLOCK", BLOCK_MS], BLOCK_MS);
+      } catch (error) {
+        if (!hasVerdict(error, "OVERLOADED")) {
+          throw error;
+        }
+      }
+      await cancellation.race(sleep(OVERLOAD_PAUSE_MS, undefined, { ref: false }));
+    }
+    return new Exchange(this.#pool, { ...options, outlastsOverload: true }).send(words);
   }
 
   #send<Reply>(words: Words): Promise<Reply> {

@@ -43,7 +43,13 @@ export class HeldLock {
     this.#grant = grant;
     this.#isForJob = use.isForJob;
     this.#releaseLease = releaseLease;
-    this.#keeper = new Keeper(pool, grant.lease, this.#reportLoss.bind(this));
+    this.#keeper = new Keeper(pool, grant.lease, (verdict, reason) => {
+      this.#reportLoss(verdict, reason);
+      if (!use.isRenewed && !use.isForJob) {
+        // Such a lock may never be released, and the gate would keep it and its request ID for ever.
+        void this.#writes.then(() => this.#end());
+      }
+    });
     if (use.isRenewed) {
       this.#keeper.startRenewing();
     }

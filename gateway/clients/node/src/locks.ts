@@ -189,7 +189,7 @@ export class Locks {
   async #cancel(name: string, request: RequestId, giveBack: () => void): Promise<void> {
     const exchange = new Exchange(this.pool);
     // In an outage each attempt would use up an ID. A lease that nobody cancels expires.
-    if (now() >= this.#outageUntil) {
+    if (now() >= this.#outageUntil || this.pool.lanes.acquire.failure === undefined) {
       await exchange.send(["FG.CANCEL", name, ...request]).catch((error: unknown) => {
         if (error instanceof UnreachableError) {
           this.#outageUntil = now() + this.pool.timeoutMs;

@@ -22,7 +22,7 @@ export async function startProxy(
     const parser = new ReplyParser((words) => {
       const command = String(words[0]);
       const prefix = number === undefined ? "" : `*2\r\n:${number++}\r\n`;
-      const reply = replyTo(command, socket);
+      const reply = replyTo(command, socket, words.map(String));
       commands.push(command);
       if (command === "FG.MULTIPLEX" && reply === "+OK\r\n") {
         number = 0;

@@ -1,5 +1,6 @@
 // Links and proxies that the scenarios' real servers cannot play.
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { describe, test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 import { Gate, LoginRefusedError } from "../dist/index.js";
@@ -58,6 +59,35 @@ describe("a gate", { concurrency: true, timeout: 60_000 }, () => {
       assert.deepEqual(proxy.commands, ["AUTH", "FG.MULTIPLEX", "FG.ACQUIRE", "FG.RELEASE"]);
     });
   }
+
+  test("follows without BLOCK while it is behind, and after an overload", async (context) => {
+    const page = (offset, next) => `*3\r\n+b\r\n:${next}\r\n*1\r\n*5\r\n:${offset}\r\n+7\r\n+x\r\n+b\r\n:1\r\n`;
+    const replies = [page(0, 2), page(1, 2), "-OVERLOADED full\r\n", page(2, 3)];
+    const blocks = [];
+    const replyTo = (command, _, words) => {
+      if (command !== "FG.READ") {
+        return "+OK\r\n";
+      }
+      blocks.push(words.includes("2000"));
+      return replies.shift();
+    };
+    const records = gateOf(context, [await startProxy(context, { replyTo })]).follow("a");
+    for (const offset of [0, 1, 2]) {
+      assert.equal((await records.next()).value.offset, offset);
+    }
+    assert.deepEqual(blocks, [false, false, true, false]);
+  });
+
+  test("gives a late lock without renewal its whole TTL, and then forgets it", async (context) => {
+    const replyTo = (command) => (command === "FG.RENEW" ? "*2\r\n:1000\r\n+ticket\r\n" : grantAll(command));
+    const deliver = (socket, text) => delay(50).then(() => socket.write(text));
+    const proxy = await startProxy(context, { replyTo, deliver });
+    await gateOf(context, [proxy]).lock("a", { ttlMs: 1000, renew: false });
+    assert.ok(proxy.commands.includes("FG.RENEW"));
+    while (!proxy.commands.includes("FG.RELEASE")) {
+      await once([...proxy.sockets][0], "data", { signal: context.signal });
+    }
+  });
 
   test("awaits a reply that arrives byte by byte for longer than the timeout", async (context) => {
     const replyTo = (command) => (command === "FG.GET" ? "*3\r\n:0\r\n$1\r\n7\r\n$6\r\nsl\r\now\r\n" : "+OK\r\n");
