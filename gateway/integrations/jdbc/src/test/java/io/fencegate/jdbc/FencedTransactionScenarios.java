@@ -365,6 +365,27 @@ abstract class FencedTransactionScenarios {
     }
 
     @Test
+    void aJoinedTransactionIsRefusedIfItsSchemaGetsFencesMeanwhile() throws Exception {
+        final String url = database.createSchema("west");
+        final HeldLock old = acquire(oldGate, newCounter());
+        increment(plain(SERIALIZABLE), old);
+        try (Connection joined = DriverManager.getConnection(database.url());
+                Connection other = DriverManager.getConnection(url)) {
+            joined.setAutoCommit(false);
+            execute(joined, database.sqlToSelectSchema("west"));
+            final TransactionFence fence = new TransactionFence(FenceTable.of(joined), old);
+            try {
+                fence.enter();
+                FenceTable.of(other).create();
+                final SQLException refusal = assertThrows(SQLException.class, fence::prepareCommit);
+                assertTrue(refusal.getMessage().contains("if that table is new"), refusal::getMessage);
+            } finally {
+                fence.exit(false);
+            }
+        }
+    }
+
+    @Test
     void workThatSelectsASchemaWithFencesOfItsOwnIsRefused() throws Exception {
         final String url = database.createSchema("south");
         database.execute("CREATE TABLE south.orders (n int)");

@@ -16,6 +16,9 @@ abstract class TableLocator {
     private Scope scopeWhenLocated;
     private Location location;
 
+    /** Whether the selected schema had neither a table nor a view, so that anyone may create a second table there. */
+    private boolean isFallback;
+
     /**
      * The settings that decide which table a name means, and what may be done with it.
      *
@@ -64,7 +67,9 @@ abstract class TableLocator {
         if (location == null) {
             refreshScope();
             scopeWhenLocated = scope;
-            location = find();
+            final Location selected = findSelected();
+            isFallback = selected == null;
+            location = isFallback ? findDefault() : selected;
         }
         return location != null;
     }
@@ -94,10 +99,14 @@ abstract class TableLocator {
 
     /** Throws if a holder that began in the current scope would use another table, and so not be fenced by this one. */
     final void checkSameTable() throws SQLException {
-        final Location other = scope.equals(scopeWhenLocated) ? null : find();
+        if (isFallback) {
+            refreshCatalog();
+        }
+        final Location other = scope.equals(scopeWhenLocated) && !isFallback ? null : find();
         if (other != null && !other.lockSpace().equals(location.lockSpace())) {
             throw new SQLException("The transaction is fenced in " + location.name() + ", but has selected a schema"
-                    + " whose fences are in " + other.name() + ". Select the schema before the fence begins.");
+                    + " whose fences are in " + other.name() + ". Select the schema before the fence begins, or retry"
+                    + " if that table is new.");
         }
     }
 
