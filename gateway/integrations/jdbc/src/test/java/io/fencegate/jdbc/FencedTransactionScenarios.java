@@ -365,6 +365,25 @@ abstract class FencedTransactionScenarios {
     }
 
     @Test
+    void aJoinedTransactionLeavesNoRoomForASecondTable() throws Exception {
+        database.createSchema("routed");
+        final HeldLock held = acquire(oldGate, newCounter());
+        increment(plain(SERIALIZABLE), held);
+        final DataSource tenant = TestDatabase.dataSource(() -> {
+            final Connection connection = DriverManager.getConnection(database.url());
+            execute(connection, database.sqlToSelectSchema("routed").replace("LOCAL ", ""));
+            return connection;
+        });
+        try (Connection joined = tenant.getConnection()) {
+            joined.setAutoCommit(false);
+            FenceTable.of(joined).createThrough(tenant);
+        }
+        assertEquals(
+                held.token(),
+                database.execute("SELECT token FROM routed.fencegate_fences WHERE resource = '" + held.name() + "'"));
+    }
+
+    @Test
     void aJoinedTransactionIsRefusedIfItsSchemaGetsFencesMeanwhile() throws Exception {
         final String url = database.createSchema("west");
         final HeldLock old = acquire(oldGate, newCounter());

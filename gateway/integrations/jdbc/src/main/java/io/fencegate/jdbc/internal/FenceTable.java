@@ -3,7 +3,11 @@ package io.fencegate.jdbc.internal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 
 /** The statements on {@code fencegate_fences} and on the database's named locks, for one connection. */
@@ -12,6 +16,9 @@ public abstract class FenceTable {
 
     /** A row or the table itself is newer than the snapshot. */
     private static final Set<Integer> MARIADB_SNAPSHOT_ERRORS = Set.of(1020, 1412);
+
+    /** The schemas in which a joined transaction has used the default schema's table. */
+    private static final Map<DataSource, Set<String>> FALLBACKS = Collections.synchronizedMap(new WeakHashMap<>());
 
     final Connection connection;
     final TableLocator locator;
@@ -120,9 +127,12 @@ public abstract class FenceTable {
         }
     }
 
-    /** Creates a missing table on a second connection, because this one is in a transaction. */
+    /**
+     * Creates a missing table or view on a second connection, because this one is in a transaction. The view is tried
+     * once: if the transaction itself has selected the schema, no second connection sees it, in any release.
+     */
     public final void createThrough(final DataSource dataSource) throws SQLException {
-        if (locator.locate()) {
+        if (locator.locate() && !(locator.isFallback() && isFirstFallback(dataSource))) {
             return;
         }
         SQLException refusal = null;
@@ -137,6 +147,12 @@ public abstract class FenceTable {
         }
         locator.refreshCatalog();
         require(refusal);
+    }
+
+    private boolean isFirstFallback(final DataSource dataSource) throws SQLException {
+        return FALLBACKS
+                .computeIfAbsent(dataSource, key -> ConcurrentHashMap.newKeySet())
+                .add(connection.getMetaData().getURL() + " " + locator.scope.schema());
     }
 
     /** Locates the table, or throws. {@code refusal} is the failure to create it, or null. */

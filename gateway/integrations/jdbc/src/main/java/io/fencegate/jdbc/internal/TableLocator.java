@@ -62,6 +62,10 @@ abstract class TableLocator {
         return location;
     }
 
+    final boolean isFallback() {
+        return isFallback;
+    }
+
     /** Returns whether there is a table. Once one is found, it stays the same. */
     final boolean locate() throws SQLException {
         if (location == null) {
