@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.proxy.backend.Acquired;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,6 +61,20 @@ class TlsTest extends ProxyFixture {
         connect(server, null).expectError("TOO_MANY_CONNECTIONS");
         assertEquals("+OK", client.call("QUIT"));
         client.expectEnd();
+    }
+
+    /** With BoringSSL, Netty may complete the first write after the client has closed. */
+    @Test
+    void aLeaseInTheFirstReplyOutlivesItsConnection() throws Exception {
+        launch(config(null, 10));
+        for (int i = 0; i < 20; i++) {
+            final RawClient holder = connect(server, null).write("FG.ACQUIRE a 50\n");
+            backend.expect("acquire a 50 0").succeed(new Acquired("t", 7, 0));
+            assertEquals("['t' '7' :0]", holder.reply());
+            holder.reset();
+            awaitCounter(ProxyCounter.CONNECTIONS, 0);
+        }
+        assertTrue(backend.calls.isEmpty());
     }
 
     @Test
