@@ -129,6 +129,8 @@ class UnseenFailureTest {
             kit.stopGateway();
             accepted.writeAsync(RECORD);
             final Future<Receipt> dropped = unknown.writeAsync(RECORD);
+            // A trim that is sent to a proxy before the outage shows would end in doubt, instead of being refused.
+            Await.until(() -> gate.state() != ConnectionState.CONNECTED);
             final List<Future<?>> timeouts = List.of(
                     known.writeAsync(RECORD),
                     async.writeIfNextAsync(WRONG_OFFSET, RECORD),
