@@ -1,7 +1,7 @@
 import { connect as connectTcp, type Socket } from "node:net";
 import { setImmediate } from "node:timers";
-import { connect as connectTls } from "node:tls";
-import { FencegateError, hasVerdict, InDoubtError, UnreachableError } from "./errors.js";
+import { connect as connectTls, type TLSSocket } from "node:tls";
+import { FencegateError, hasVerdict, InDoubtError, UnreachableError, UntrustedProxyError } from "./errors.js";
 import type { Login } from "./login.js";
 import { encode, ReplyParser, type Words } from "./resp.js";
 import { now } from "./runtime.js";
@@ -62,9 +62,7 @@ export class Connection {
       .on("connect", () => (this.progressAt = now()))
       .on(tls ? "secureConnect" : "connect", this.#sendHandshake.bind(this))
       .on("data", this.#onData.bind(this))
-      .on("error", (error: Error & { errors?: Error[] }) => {
-        this.close(String(error.errors ?? error));
-      })
+      .on("error", this.#onError.bind(this))
       .on("end", () => {
         this.close("the proxy has closed the connection");
       });
@@ -166,10 +164,26 @@ export class Connection {
 
   #sendHandshake(): void {
     this.progressAt = now();
-    const { login } = this.#endpoint;
+    const { login, tls } = this.#endpoint;
+    if (tls) {
+      tls.hasTrusted = true;
+    }
     const auth = login && this.secret !== undefined ? [encode(["AUTH", login.name, this.secret])] : [];
     this.#socket.setNoDelay().setKeepAlive(true, KEEP_ALIVE_MS);
     this.#socket.write(Buffer.concat([...auth, encode(["FG.MULTIPLEX"])]));
+  }
+
+  #onError(error: Error & { errors?: Error[] }): void {
+    if (!(this.#socket as Partial<TLSSocket>).authorizationError) {
+      this.close(String(error.errors ?? error));
+      return;
+    }
+    const { host, port, tls } = this.#endpoint;
+    const detail =
+      `The proxy's certificate is not accepted: host=${host} port=${port} cause=${error.message}. ` +
+      "Check the URL parameter ca, and use a host that the certificate names.";
+    const kind = tls?.hasTrusted ? UnreachableError : UntrustedProxyError;
+    this.close(error.message, new kind("UNREACHABLE", detail));
   }
 
   #onData(chunk: Buffer): void {

@@ -25,6 +25,11 @@ export class InDoubtError extends FencegateError {}
 /** No proxy or server responded in time. A write that fails with this was not stored. */
 export class UnreachableError extends FencegateError {}
 
+/** A gate that has never connected does not trust a proxy's certificate, so a repeat would not help. */
+export class UntrustedProxyError extends UnreachableError {
+  override name = "UnreachableError";
+}
+
 /** The next offset is not the one that a write requires, or is below the start of a read. */
 export class OffsetMismatchError extends FencegateError {}
 

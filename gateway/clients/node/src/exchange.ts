@@ -1,7 +1,14 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Cancellation } from "./cancellation.js";
 import { ROUND_TRIP_MAX_MS } from "./connection.js";
-import { FencegateError, hasVerdict, InDoubtError, LoginRefusedError, UnreachableError } from "./errors.js";
+import {
+  FencegateError,
+  hasVerdict,
+  InDoubtError,
+  LoginRefusedError,
+  UnreachableError,
+  UntrustedProxyError,
+} from "./errors.js";
 import type { Lane } from "./lanes.js";
 import type { Pool } from "./pool.js";
 import type { Words } from "./resp.js";
@@ -145,6 +152,9 @@ export class Exchange {
   }
 
   #isTransient(error: FencegateError): boolean {
+    if (error instanceof UntrustedProxyError) {
+      return false;
+    }
     return TRANSIENT.includes(error.verdict) || (!!this.options.outlastsOverload && hasVerdict(error, "OVERLOADED"));
   }
 

@@ -1,5 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { resolve } from "node:path";
+import { pemOfDer } from "./der.js";
 
 /** A file that the URL names, as it was last read. */
 export interface TextFile {
@@ -8,7 +9,7 @@ export interface TextFile {
   bytesMax: number;
   /** Any other file, such as a pipe, is read only once. */
   isRegular: boolean;
-  /** It has no byte order marks, and its lines end with a line feed. */
+  /** It has no byte order marks, and its lines end with a line feed. DER is converted to PEM. */
   text: string;
 }
 
@@ -22,9 +23,7 @@ export function readFile(parameter: string, name: string, bytesMax: number): Tex
   if (bytes.length > bytesMax) {
     throw unusable({ parameter, path }, `has more than ${bytesMax} bytes`);
   }
-  const text = decode(bytes)
-    .replace(/\r\n?/g, "\n")
-    .replace(/^\uFEFF/gm, "");
+  const text = (pemOfDer(bytes) ?? decode(bytes)).replace(/\r\n?/g, "\n").replace(/^\uFEFF/gm, "");
   return { parameter, path, bytesMax, isRegular: status.isFile(), text };
 }
 

@@ -22,7 +22,7 @@ export function certificatesOf(file: TextFile): [string, ...string[]] {
     return certificate;
   });
   if (first === undefined) {
-    throw unusable(file, "has no certificate in PEM form, which starts with -----BEGIN CERTIFICATE-----");
+    throw unusable(file, "has no certificate in PEM form, and is not a single one in DER form");
   }
   return [first, ...others];
 }
@@ -30,7 +30,7 @@ export function certificatesOf(file: TextFile): [string, ...string[]] {
 export function privateKeyOf(file: TextFile): KeyObject {
   const block = blocksOf(file).find(({ label }) => label.endsWith("PRIVATE KEY"));
   if (!block) {
-    throw unusable(file, "has no private key in PEM form; set the URL parameter key to a file that has one");
+    throw unusable(file, "has no private key in PEM or DER form; set the URL parameter key to a file that has one");
   }
   if (block.label.startsWith("ENCRYPTED") || block.body.includes("Proc-Type:")) {
     throw unusable(file, "has an encrypted key; remove the passphrase with openssl pkey");

@@ -7,6 +7,9 @@ import { warn } from "./runtime.js";
 
 /** The TLS settings of a gate, which follow their files through the renewal of a certificate. */
 export class Tls {
+  /** Once a certificate has been accepted, a refused one may be due to a rotation, and counts as an outage. */
+  hasTrusted = false;
+
   #files: TextFile[];
   #context: SecureContext;
   #hasWarned = false;

@@ -1,6 +1,7 @@
 // URLs and files as users write them.
 import assert from "node:assert/strict";
 import { execFile, execFileSync } from "node:child_process";
+import { createPrivateKey, X509Certificate } from "node:crypto";
 import dns from "node:dns";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -76,6 +77,16 @@ test("joined PEM files lose no block", async (context) => {
   }
 });
 
+test("a DER file may hold one certificate or key", async (context) => {
+  const { host } = await startProxy(context, { tls: mutualTls });
+  const { raw } = new X509Certificate(ours.cert);
+  for (const type of ["pkcs8", "sec1"]) {
+    const key = fileOf(createPrivateKey(ours.key).export({ type, format: "der" }));
+    await (await connect(`fencegate+tls://${host}?ca=${fileOf(raw)}&cert=${fileOf(raw)}&key=${key}`)).close();
+  }
+  assert.throws(() => new Gate(`fencegate+tls://a?ca=${fileOf(Buffer.concat([raw, raw]))}`), /not a single one in DER/);
+});
+
 test("an unusable PEM file is refused with the cause", () => {
   const cert = `cert=${fileOf(ours.cert)}`;
   for (const [query, message] of [
@@ -113,5 +124,8 @@ test("a host name may have an underscore or a final dot, and is still verified",
     assert.equal([...sockets].at(-1).servername, servername);
     await gate.close();
   }
-  await assert.rejects(connect(`${urlOf("other_locks")}&timeout=1s`), /does not match/);
+  dns.lookup.mock.resetCalls();
+  const refusal = /^UnreachableError: UNREACHABLE The proxy's certificate is not accepted.*does not match/;
+  await assert.rejects(connect(urlOf("other_locks")), refusal);
+  assert.equal(dns.lookup.mock.callCount(), 1);
 });
