@@ -61,7 +61,7 @@ def extended_lock(run: Run) -> None:
 
 @scenario
 def trim_and_delete(run: Run) -> None:
-    (relay, client), name = run.relayed_client(), run.name
+    (relay, client), name = run.relayed_client("&timeout=1m"), run.name
     relay.losses = [b"FG.TRIM", b"FG.DELETE"]
     client.call("lock", name)
     client.call("write", name, payloads=["a", "b", "c"])
@@ -70,15 +70,37 @@ def trim_and_delete(run: Run) -> None:
     client.call("trim", name, before=2)
     equal(client.error("read", name), "HistoryTrimmed")
     equal([payload for _, payload, _ in client.call("read", name, bookmark="first")], ["c"])
+    equal(client.error("delete", name), "LockLost")  # The trim was repeated.
+    client.call("release", name)
+    client.call("lock", name)
     for _ in range(2):
         client.call("delete", name)
         equal(client.call("last", name), None)
-        relay.losses.append(b"FG.APPEND")
         equal(client.call("write", name, payloads=["again"]), 0)
         equal(client.payloads(name), ["again"])
     relay.losses.append(b"FG.DELETE")
     equal(client.error("delete", name), "InDoubt")
     equal(client.error("trim", name, before=0), "LockLost")
+
+
+@scenario
+def delayed_write_does_not_follow_a_deletion(run: Run) -> None:
+    relay, name = run.relay(), run.name
+    client = run.client(run.servers.url(relay.port, run.servers.port) + "&timeout=1m")
+    client.call("lock", name, ttl=3600)
+    client.call("last", name)  # It opens the connection for records.
+    relay.flowing.clear()
+    write = client.start("write", name, payloads=["deleted"])
+    until(lambda: relay.commands[b"FG.APPEND"])
+    relay.close_connections()
+    equal(client.result(write), 0)
+    if client.error("delete", name) == "LockLost":
+        client.call("release", name)
+        client.call("lock", name)
+        client.call("delete", name)
+    relay.flowing.set()
+    until(lambda: relay.delayed_replies)
+    equal(client.call("last", name), None)
 
 
 @scenario

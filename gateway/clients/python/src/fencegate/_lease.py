@@ -32,6 +32,7 @@ class Lease:
         self.minimum_end = monotonic() + request.minimum_hold
         self.writing = Semaphore(1)
         self.has_deleted = False
+        self.may_have_delayed_write = False
         self.closed = Event()
         self.is_loss_seen = request.is_leader
         self.has_job = request.is_leader  # A job or a `with` block is running, and will release it.

@@ -27,7 +27,7 @@ def append(lease: Lease, payloads: list[bytes], if_next: int | None) -> Operatio
     # The proxy would take an earlier offset for a repeat, and accept it if the payload were the same.
     if if_next is not None and if_next != offset:
         raise OffsetMismatch("OFFSET_MISMATCH", f"resource={lease.name} ifNext={if_next} nextOffset={offset}")
-    yield from _write(lease, "FG.APPEND", offset, *payloads)
+    lease.may_have_delayed_write |= yield from _write(lease, "FG.APPEND", offset, *payloads)
     lease.next_offset = offset + len(payloads)
     return offset
 
@@ -35,10 +35,13 @@ def append(lease: Lease, payloads: list[bytes], if_next: int | None) -> Operatio
 def trim(lease: Lease, before: int) -> Operation[None]:
     if before > lease.next_offset:
         raise OffsetMismatch("OFFSET_MISMATCH", f"resource={lease.name} {before=} nextOffset={lease.next_offset}")
-    yield from _write(lease, "FG.TRIM", before)
+    lease.may_have_delayed_write |= yield from _write(lease, "FG.TRIM", before)
 
 
 def delete(lease: Lease) -> Operation[None]:
+    if lease.may_have_delayed_write:  # Its offset would become valid again. Only a new token fences it.
+        lease.lose("LEASE_LOST", "a delayed copy of a write could follow the deletion, so acquire it again to delete")
+        lease.check_held()
     if lease.has_deleted:  # With ONCE, the proxy would take it for a repeat.
         yield from _write(lease, "FG.DELETE", is_idempotent=False)
     else:
@@ -47,14 +50,17 @@ def delete(lease: Lease) -> Operation[None]:
     lease.next_offset = 0
 
 
-def _write(lease: Lease, command: str, *arguments: Word, is_idempotent: bool = True) -> Operation[None]:
-    """Giving up a write in doubt loses the lock, so it is repeated while the lock is held, for up to one TTL."""
+def _write(lease: Lease, command: str, *arguments: Word, is_idempotent: bool = True) -> Operation[bool]:
+    """Returns whether an earlier attempt may still be on its way.
+
+    Giving up a write in doubt loses the lock, so it is repeated while the lock is held, for up to one TTL.
+    """
     exchange = Exchange(lease.pool)
     end = monotonic() + lease.ttl
     while True:
         try:
             yield from exchange.send(command, lease.ticket, *arguments, is_idempotent=is_idempotent)
-            return
+            return exchange.in_doubt
         except FencegateError as error:
             is_unresolved = exchange.in_doubt and error.verdict == "UNREACHABLE"
             if not is_unresolved or lease.loss() or lease.closed.is_set or monotonic() >= end:
