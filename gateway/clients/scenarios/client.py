@@ -29,6 +29,7 @@ class Client:
         python = [sys.executable, str(Path(__file__).with_name("driver.py")), kind]
         command = ["node", os.environ["NODE_DRIVER"]] if kind == "node" else python
         self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, bufsize=1)
+        self.last_message = ""  # Of the latest error.
         self._ids = itertools.count()
         self._replies: dict[int | str, Queue[dict[str, Any]]] = {}
         threading.Thread(target=self._read, daemon=True).start()
@@ -53,6 +54,7 @@ class Client:
         except Empty:
             raise AssertionError(f"no reply to {key}") from None
         if "error" in reply:
+            self.last_message = reply["message"]
             raise Failed(reply["error"], reply["message"])
         return reply["result"]
 

@@ -2,6 +2,7 @@
 
 import os
 import re
+import ssl
 import subprocess
 import sys
 import time
@@ -296,12 +297,14 @@ def tls_and_logins(run: Run) -> None:
     }.items():
         equal((url, client.error("connect", url=f"fencegate+{url}")), (url, error))
     if run.kind == "sync":  # Only this driver can resolve these names.
+        joined.write_bytes(ssl.PEM_cert_to_DER_cert(certificate.read_text()))
         for host, refusal in {"shop_locks": None, "other_locks": "Unreachable"}.items():
             client.call("alias", host)
             connect = client.start(
                 "connect", url=f"fencegate+tls://{login}{host}:{port}?ca={joined}&{identity}&timeout=3s"
             )
             equal(client.failure(connect) if refusal else client.result(connect), refusal)
+        assert client.last_message.startswith("UNREACHABLE The proxy's certificate is refused"), client.last_message
     run.once(proxy.terminate)
 
 

@@ -1,6 +1,7 @@
 """One connection to a proxy: its handshake, and the commands that await their replies."""
 
 import _socket
+import ssl
 from functools import partial
 from time import monotonic
 from typing import Any
@@ -77,7 +78,11 @@ class Connection:
             self._probe = self.send(_PING)
 
     def describe(self, cause: object) -> str:
-        return f"No reply from the proxy: host={self._address[0]} port={self._address[1]} cause={cause}"
+        address = f"host={self._address[0]} port={self._address[1]}"
+        if isinstance(cause, ssl.SSLCertVerificationError):
+            reason = getattr(cause, "verify_message", cause.args[0]).rstrip(".")
+            return f"The proxy's certificate is refused: {reason}. Check the URL's host and ca: {address}"
+        return f"No reply from the proxy: {address} cause={cause}"
 
     def close(self, cause: object = "closed by the client") -> None:
         self._fail(Unreachable("UNREACHABLE", self.describe(cause)))

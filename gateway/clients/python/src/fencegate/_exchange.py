@@ -41,6 +41,7 @@ class Exchange:
         request = encode((command, *arguments))
         self._login_refusals = 0
         pause = 0.0
+        cause = ""
         started_at = monotonic()
         while True:
             try:
@@ -55,8 +56,11 @@ class Exchange:
                 self.in_doubt |= isinstance(error, InDoubt)
                 if self.in_doubt and not is_idempotent:
                     raise
+                # The last attempt has little time, and its timeout must not hide why the others have failed.
+                if not (cause and error.message.endswith("cause=timeout")):
+                    cause = error.message
                 if now + pause >= self.deadline:
-                    raise Unreachable("UNREACHABLE", error.message) from error
+                    raise Unreachable("UNREACHABLE", cause) from error
                 if now >= max(started_at + 3 * self._attempt, lane.next_warning_at):
                     lane.next_warning_at = now + _WARNING_INTERVAL
                     log(logging.WARNING, "%s is still being repeated: %s", command, error)

@@ -27,5 +27,8 @@ class TextFile:
             data = file.read(self._length_max + 1)
         if len(data) > self._length_max:
             raise ValueError(f"The file is too long: file={self.path} bytesMax={self._length_max}")
+        return self._decode(data)
+
+    def _decode(self, data: bytes) -> str:
         encoding = "utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8"
         return "\n".join(line.removeprefix("\ufeff") for line in re.split("\r\n?|\n", data.decode(encoding, "replace")))

@@ -15,7 +15,15 @@ from ._native import log
 
 _PEM_LENGTH_MAX = 4 << 20
 _RECORD_LENGTH = 16 * 1024
+_DER_STARTS = (b"\x30\x81", b"\x30\x82")
 _BLOCK = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----((?:(?!-----).)*)-----END \1-----", re.DOTALL)
+
+
+class _PemFile(TextFile):
+    """It may also be one certificate in DER."""
+
+    def _decode(self, data: bytes) -> str:
+        return ssl.DER_cert_to_PEM_cert(data) if data.startswith(_DER_STARTS) else super()._decode(data)
 
 
 class TlsSession:
@@ -71,7 +79,7 @@ class Tls:
     def __init__(self, paths: dict[str, str]) -> None:
         if "key" in paths and "cert" not in paths:
             raise ValueError("The URL parameter key needs cert")
-        by_path = {path: TextFile(path, _PEM_LENGTH_MAX) for path in dict.fromkeys(paths.values())}
+        by_path = {path: _PemFile(path, _PEM_LENGTH_MAX) for path in dict.fromkeys(paths.values())}
         self._files = {parameter: by_path[path] for parameter, path in paths.items()}
         if "cert" in paths:
             self._files.setdefault("key", self._files["cert"])
