@@ -53,6 +53,9 @@ def names_below(name: str, count: int) -> list[str]:
 
 
 def on_threads(function: Callable[[Any], Any], arguments: list[Any]) -> list[Any]:
+    if gevent := sys.modules.get("gevent"):
+        greenlets = [gevent.spawn(function, argument) for argument in arguments]
+        return [greenlet.get() for greenlet in greenlets]
     with futures.ThreadPoolExecutor(len(arguments)) as threads:
         return list(threads.map(function, arguments))
 

@@ -1,10 +1,14 @@
 """Scenarios in which many tasks share a gate."""
 
+import threading
+
 from harness import TTL, Run, equal, heavy_scenario, scenario, scenario_with
 from servers import until
 
 TASKS = 1100  # More than the proxy's pipeline takes.
 CONNECTIONS_MAX = 8  # Two, and two more whenever a slow reply makes the gate connect again.
+
+one_kind = threading.Lock()  # The clients, their relays and the servers may have only two cores.
 
 
 @heavy_scenario
@@ -36,6 +40,7 @@ def full_window_delays_no_renewal_or_release(run: Run) -> None:
 
 @heavy_scenario
 def many_waiters_and_followers(run: Run) -> None:
+    run.stack.enter_context(one_kind)
     (relay, client), holder, name = run.relayed_client(), run.client(), run.name
     holder.call("lock_many", name, tasks=TASKS)
     client.call("lock", name)

@@ -149,14 +149,14 @@ class Acquirer:
         block_ms = POLL_MS if polls_first else BLOCK_MS
         while True:
             block_ms = math.ceil(max(min(block_ms, (block_end - monotonic()) * 1000), POLL_MS))
-            reply = yield from exchange.send("FG.ACQUIRE", *arguments, "BLOCK", block_ms, block_ms=block_ms)
+            reply = yield from exchange.send("FG.ACQUIRE", *arguments, block_ms=block_ms)
             if queue := self._queues.get((request.name, False)):
                 queue.contended_at = monotonic()
             if not isinstance(reply, int):  # Otherwise it is the position in the queue.
                 break
             if monotonic() >= block_end:
                 raise _taken(request)
-            block_ms = BLOCK_MS
+            block_ms = self._pool.lanes["FG.ACQUIRE"].next_block_ms()
         if reply is None:
             return None
         lease = Lease(self._pool, request, reply, exchange.sent_at)

@@ -3,6 +3,7 @@
 import asyncio
 import importlib
 import os
+import threading
 import weakref
 from collections.abc import Callable
 from functools import partial
@@ -20,7 +21,8 @@ from ._url import Settings
 Dispatcher: TypeAlias = Callable[[Job], object]
 
 # A wait without a limit could miss a signal, and gevent would take it for a deadlock.
-_WAIT_SLICE = 1
+_MAIN_THREAD_WAIT_SLICE = 1
+_WAIT_SLICE = 60
 
 
 class _Interrupted(Exception):
@@ -115,6 +117,7 @@ class Client:
                 self._start(call, lambda: None)
             raise GateClosed("A finalizer that runs on the gate's own thread cannot wait for the gate")
         gevent = active_gevent()
+        is_main_thread = threading.get_ident() == threading.main_thread().ident
         on_done: Job
         if gevent and gevent.getcurrent() is not gevent.get_hub():
             event = importlib.import_module("gevent.event").Event()
@@ -129,7 +132,7 @@ class Client:
             on_done, wait = partial(self.reactor.deferred.append, latch.release), latch.acquire
         try:
             self._start(call, on_done)
-            while not wait(timeout=_WAIT_SLICE):
+            while not wait(timeout=_MAIN_THREAD_WAIT_SLICE if is_main_thread else _WAIT_SLICE):
                 self._check_process()
         except BaseException:
             self.reactor.post(call.abandon)

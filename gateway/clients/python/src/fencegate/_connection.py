@@ -34,6 +34,7 @@ class Connection:
         self.backlog_length = 0  # Of the requests without a reply that a slow link may still be carrying.
         self.backlog_moved_at = 0.0
         self.round_trip = 0.0  # Of the handshake's last step.
+        self.long_block_end = 0.0  # Until then, a live proxy may be silent.
         self.users = 0
         self._busy_since = 0.0
         self.parser = Parser()
@@ -56,6 +57,10 @@ class Connection:
     def is_busy(self) -> bool:
         return bool(self._pending)
 
+    @property
+    def is_probe_unanswered(self) -> bool:
+        return self._probe is not None and not self._probe.is_set
+
     def silence(self) -> float:
         """Returns for how long the proxy has sent nothing, although it owes a reply."""
         is_owed = self.is_busy or not self.settled.is_set
@@ -74,7 +79,7 @@ class Connection:
 
     def probe(self) -> None:
         """Makes a live proxy send something. The commands that are late together share one probe."""
-        if self._probe is None or self._probe.is_set:
+        if not self.is_probe_unanswered:
             self._probe = self.send(_PING)
 
     def describe(self, cause: object) -> str:

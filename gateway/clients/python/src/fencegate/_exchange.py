@@ -1,13 +1,12 @@
 """Commands and their repeats."""
 
 import logging
-import random
 from time import monotonic
 from typing import Any
 
 from ._errors import FencegateError, InDoubt, LoginRefused, Unreachable
 from ._native import log
-from ._pool import Lane, Pool, Refused
+from ._pool import Lane, Pool, Refused, jitter
 from ._resp import Word, encode
 from ._tasks import Event, Operation, Semaphore
 
@@ -16,8 +15,6 @@ POLL_MS = 1
 
 _WARNING_INTERVAL = 60
 _TRANSIENT = frozenset({"UNREACHABLE", "IN_DOUBT", "RECOVERING", "NOT_OWNER", "SUPERSEDED", "TOO_MANY_CONNECTIONS"})
-
-_jitter = random.SystemRandom()
 
 
 class Exchange:
@@ -38,12 +35,12 @@ class Exchange:
 
     def send(self, command: str, *arguments: Word, block_ms: int = 0, is_idempotent: bool = True) -> Operation[Any]:
         lane = self._pool.lanes[command]
-        request = encode((command, *arguments))
         self._login_refusals = 0
         pause = 0.0
         cause = ""
         started_at = monotonic()
         while True:
+            request = encode((command, *arguments, *(("BLOCK", block_ms) if block_ms else ())))
             try:
                 reply = yield from self._send_once(lane, request, block_ms)
             except FencegateError as error:
@@ -52,6 +49,7 @@ class Exchange:
                     lane.verdict_at = now
                     raise
                 lane.failed_at = now
+                block_ms = min(block_ms, POLL_MS)  # All waiters may have failed together.
                 self.was_repeated = True
                 self.in_doubt |= isinstance(error, InDoubt)
                 if self.in_doubt and not is_idempotent:
@@ -67,7 +65,7 @@ class Exchange:
             else:
                 lane.verdict_at = monotonic()
                 return reply
-            yield Event(), monotonic() + pause * _jitter.uniform(0.5, 1)
+            yield Event(), monotonic() + pause * jitter.uniform(0.5, 1)
             pause = min(max(2 * pause, 0.02), 1, self._attempt)
 
     def enter(self, queue: Semaphore, lane: Lane) -> Operation[None]:
@@ -85,6 +83,8 @@ class Exchange:
         is_windowed = block_ms <= POLL_MS
         if is_windowed:
             yield from self.enter(lane, lane)
+        else:
+            lane.blocked += 1
         try:
             refusals = 0
             while True:
@@ -99,3 +99,5 @@ class Exchange:
         finally:
             if is_windowed:
                 lane.release()
+            else:
+                lane.blocked -= 1

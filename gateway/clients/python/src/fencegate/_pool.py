@@ -1,6 +1,7 @@
 """A gate's connections to its current proxy: one for leases, and one for records, which may be large."""
 
 import copy
+import random
 from time import monotonic
 from typing import Any
 
@@ -12,6 +13,9 @@ from ._url import Settings
 
 # How long the proxy holds a waiting command. A short time shows a silent proxy.
 BLOCK_MS = 2000
+# With many waiting commands it is longer, or their repeats would overload the servers.
+_BLOCK_SPREAD_MS = 50
+_BLOCK_MAX_MS = 60_000
 
 _ROUND_TRIP_MAX = 1
 _SERIAL_WINDOW = 16
@@ -20,6 +24,8 @@ _ATTEMPT_MIN = 0.05
 _IDLE_TIME = 60  # A connection that ends after this much silence was closed for being idle.
 _SLOW_BYTES_PER_SECOND = 64 * 1024
 _SENDING_TIME_MAX = 16
+
+jitter = random.SystemRandom()  # It leaves the application's seeded generator alone.
 
 
 class Refused(Exception):
@@ -39,6 +45,10 @@ class Lane(Semaphore):
         self.verdict_at = 0.0
         self.failed_at = 0.0
         self.next_warning_at = 0.0
+        self.blocked = 0
+
+    def next_block_ms(self) -> int:
+        return jitter.randint(BLOCK_MS, min(BLOCK_MS + self.blocked * _BLOCK_SPREAD_MS, _BLOCK_MAX_MS))
 
     @property
     def is_responsive(self) -> bool:
@@ -92,8 +102,12 @@ class Pool:
                     proxy.shared.pop(lane.purpose, None)
                     if connection.users > 1:  # The repeat goes through the smaller window.
                         raise Unreachable("UNREACHABLE", connection.describe("the connection is in use"))
+                if block > BLOCK_MS / 1000:
+                    connection.long_block_end = max(connection.long_block_end, monotonic() + block + attempt)
                 reply = connection.send(request, may_be_large=lane.purpose == "records" and not block)
                 value = yield from _await_reply(connection, reply, attempt, block, deadline)
+                if not reply.is_set and connection.is_probe_unanswered and self._is_silent(connection):
+                    connection.close("timeout")  # Commands with a long block move too.
             if not isinstance(value, FencegateError):
                 return value
             if isinstance(value, InDoubt | Unreachable | LoginRefused) or connection.failure:
@@ -110,7 +124,7 @@ class Pool:
         connection = proxy.take(lane.purpose)
         if connection and not connection.failure:
             # Callers that always give up early never reach a timeout.
-            if connection.silence() < self.timeout / 3 + BLOCK_MS / 1000 + _sending_time(connection):
+            if monotonic() < connection.long_block_end or not self._is_silent(connection):
                 return connection
             self._leave(proxy)
         # A stopping proxy closes its connections one by one, and still accepts new ones.
@@ -120,6 +134,9 @@ class Pool:
         if not self._proxy.is_serial:
             self._proxy.shared[lane.purpose] = connection
         return connection
+
+    def _is_silent(self, connection: Connection) -> bool:
+        return connection.silence() >= self.timeout / 3 + BLOCK_MS / 1000 + _sending_time(connection)
 
     def _give_back(self, proxy: _Proxy, lane: Lane, connection: Connection) -> None:
         if connection.users or proxy.shared.get(lane.purpose) is connection:

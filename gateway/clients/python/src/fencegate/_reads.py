@@ -7,7 +7,7 @@ from typing import Any
 
 from ._errors import LimitReached
 from ._exchange import Exchange
-from ._pool import BLOCK_MS, Pool
+from ._pool import Pool
 from ._tasks import Event, Operation
 
 _PAGE_COUNT = 1000
@@ -43,25 +43,26 @@ class Cursor:
         self._name = name
         self._bookmark = bookmark
         self._is_following = is_following
-        self._block_ms = 0
+        self._is_at_end = False
         self._end = math.inf
 
     def next_page(self, pool: Pool) -> Operation[list[Record]]:
         exchange = Exchange(pool, math.inf if self._is_following else None)
-        words = (self._name, "BOOKMARK", self._bookmark, "COUNT", _PAGE_COUNT, "BLOCK", self._block_ms)
+        words = (self._name, "BOOKMARK", self._bookmark, "COUNT", _PAGE_COUNT)
+        block_ms = pool.lanes["FG.READ"].next_block_ms() if self._is_at_end else 0
         try:
-            bookmark, next_offset, entries = yield from exchange.send("FG.READ", *words, block_ms=self._block_ms)
+            bookmark, next_offset, entries = yield from exchange.send("FG.READ", *words, block_ms=block_ms)
         except LimitReached as limit:
             if not self._is_following or limit.verdict != "OVERLOADED":
                 raise
-            self._block_ms = 0
+            self._is_at_end = False
             yield Event(), monotonic() + _OVERLOAD_PAUSE
             return []
         self._bookmark = bookmark.decode()
         records = [_record(*entry) for entry in entries]
         if self._is_following:
             # A follower that is catching up goes through the window.
-            self._block_ms = 0 if records and records[-1].offset + 1 < next_offset else BLOCK_MS
+            self._is_at_end = not records or records[-1].offset + 1 >= next_offset
         else:
             self._end = min(self._end, next_offset)
             self.is_done = not records or records[-1].offset + 1 >= self._end
