@@ -1,6 +1,7 @@
 import type { Cancellation } from "./cancellation.js";
 import { LockTakenError, UnreachableError } from "./errors.js";
-import { BLOCK_MS, Exchange } from "./exchange.js";
+import { Exchange } from "./exchange.js";
+import { POLL_MS } from "./lanes.js";
 import { type Lease, renew, renewalTime } from "./lease.js";
 import type { Pool } from "./pool.js";
 import { DAY_MS, now } from "./runtime.js";
@@ -81,13 +82,12 @@ export class Acquire {
   async request(id: RequestId, waitMs: number, isInBurst: boolean): Promise<Grant | null> {
     const grantedTtlMs = Math.max(this.terms.ttlMs, this.terms.minimumHoldMs);
     const blockEnd = this.#end + GRACE_MS / 2;
-    // A command that does not block goes through the window, and shows an unusable proxy sooner. It has BLOCK 1,
-    // because with BLOCK 0 a waiter that dies would not be skipped.
+    // A poll goes through the window, and shows an unusable proxy sooner.
     for (let mayBlock = waitMs >= this.pool.timeoutMs && !isInBurst; ; mayBlock = true) {
-      const blockMs = mayBlock ? Math.ceil(Math.min(Math.max(blockEnd - now(), 0), BLOCK_MS)) : 0;
+      const blockMs = mayBlock ? Math.ceil(Math.min(blockEnd - now(), this.pool.lanes.acquire.nextBlockMs())) : 0;
       const reply = await this.exchange.send<Granted | number | null>(
-        ["FG.ACQUIRE", this.name, grantedTtlMs, "WAIT", waitMs, ...id, "BLOCK", Math.max(blockMs, 1)],
-        blockMs,
+        ["FG.ACQUIRE", this.name, grantedTtlMs, "WAIT", waitMs, ...id],
+        Math.max(blockMs, POLL_MS),
       );
       // A number is the position in the queue.
       if (typeof reply !== "number") {

@@ -2,6 +2,7 @@ import { connect as connectTcp, type Socket } from "node:net";
 import { setImmediate } from "node:timers";
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import { FencegateError, hasVerdict, InDoubtError, UnreachableError, UntrustedProxyError } from "./errors.js";
+import { BLOCK_MS } from "./lanes.js";
 import type { Login } from "./login.js";
 import { encode, ReplyParser, type Words } from "./resp.js";
 import { now } from "./runtime.js";
@@ -40,6 +41,7 @@ export class Connection {
   readonly #parser = new ReplyParser(this.#onReply.bind(this));
   /** The key is a request's number, or a symbol for a call that awaits the handshake. */
   readonly #waiting = new Map<number | symbol, (reply: unknown) => void>();
+  readonly #blocked = new Set<number>();
   #requests = 0;
   #unansweredBytes = 0;
   #roundTripMs = ROUND_TRIP_MAX_MS;
@@ -85,13 +87,17 @@ export class Connection {
     this.#checkOpen();
     const request = encode(words);
     const sentAt = now();
+    const number = this.#requests++;
     this.#write(request);
+    if (isBlocking) {
+      this.#blocked.add(number);
+    }
     // A blocking command stays unanswered long after it has arrived.
     const bytes = isBlocking ? 0 : request.length;
     this.#unansweredBytes += bytes;
     const linkMs = this.#roundTripMs + Math.min(this.#unansweredBytes / UPLOAD_BYTES_PER_MS, UPLOAD_MAX_MS);
     try {
-      const reply = await this.#awaitReply(this.#requests++, { ...limit, timeoutMs: limit.timeoutMs + linkMs });
+      const reply = await this.#awaitReply(number, { ...limit, timeoutMs: limit.timeoutMs + linkMs });
       this.#roundTripMs = Math.min(this.#roundTripMs, now() - sentAt);
       if (bytes >= LARGE_REQUEST_BYTES) {
         this.progressAt = now();
@@ -99,6 +105,7 @@ export class Connection {
       return reply;
     } finally {
       this.#unansweredBytes -= bytes;
+      this.#blocked.delete(number);
     }
   }
 
@@ -145,6 +152,7 @@ export class Connection {
     return new Promise((resolve, reject) => {
       const timer = new SilenceTimer(this, limit, () => {
         settle(this.#noReply("timeout"));
+        this.#endBlocksIfSilent();
       });
       const settle = (reply: unknown): void => {
         timer.stop();
@@ -160,6 +168,15 @@ export class Connection {
       };
       this.#waiting.set(key, settle);
     });
+  }
+
+  /** A command with a long block would otherwise stay with a dead proxy until its own timeout. */
+  #endBlocksIfSilent(): void {
+    if (now() - this.#receivedAt >= BLOCK_MS) {
+      for (const number of this.#blocked) {
+        this.#waiting.get(number)?.(this.#noReply("timeout"));
+      }
+    }
   }
 
   #sendHandshake(): void {

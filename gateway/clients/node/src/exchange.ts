@@ -9,14 +9,11 @@ import {
   UnreachableError,
   UntrustedProxyError,
 } from "./errors.js";
-import type { Lane } from "./lanes.js";
+import { type Lane, POLL_MS } from "./lanes.js";
 import type { Pool } from "./pool.js";
 import type { Words } from "./resp.js";
 import type { Attempt } from "./route.js";
 import { now, warn } from "./runtime.js";
-
-/** How long the proxy holds a waiting command. A short time shows a silent proxy. */
-export const BLOCK_MS = 2000;
 
 const ATTEMPT_MIN_MS = 50;
 const TRANSIENT = ["UNREACHABLE", "IN_DOUBT", "RECOVERING", "NOT_OWNER", "SUPERSEDED", "TOO_MANY_CONNECTIONS"];
@@ -54,18 +51,18 @@ export class Exchange {
     this.#cancellation = options.cancellation ?? new Cancellation();
   }
 
-  /** @param blockMs how long the proxy may hold the command, which then takes no slot of its lane's window */
+  /** @param blockMs the command's BLOCK option, if any. Above a poll's, it takes no slot of its lane's window. */
   async send<Reply>(words: Words, blockMs = 0): Promise<Reply> {
     const lane = this.pool.lanes.of(words[0]);
     const refusals: FencegateError[] = [];
-    let warnAt = now() + 3 * this.#attemptMs;
+    const warnAt = now() + 3 * this.#attemptMs;
     for (let failures = 0; ; failures++) {
       this.#cancellation.throwIfAborted();
-      if (blockMs === 0) {
+      if (blockMs <= POLL_MS) {
         await this.#takeSlot(lane);
       }
       const untried = Math.max(this.pool.proxyCount - failures - 1, 0);
-      const attempt = this.#plan(words, lane, blockMs, untried);
+      const attempt = this.#plan(blockMs > 0 ? [...words, "BLOCK", blockMs] : words, lane, blockMs, untried);
       const pauseMs = this.#pauseAfter(failures);
       try {
         return (await this.#cancellation.race(this.#run(attempt))) as Reply;
@@ -74,6 +71,8 @@ export class Exchange {
         if (!(error instanceof FencegateError && (this.#isTransient(error) || attempt.isProxyAtFault))) {
           throw error;
         }
+        // All waiting commands may have failed together.
+        blockMs = Math.min(blockMs, POLL_MS);
         this.wasRepeated = true;
         this.isInDoubt ||= error instanceof InDoubtError;
         if (!this.#isTransient(error)) {
@@ -83,8 +82,8 @@ export class Exchange {
         if (refusal || now() + pauseMs >= this.deadline || (this.isInDoubt && this.options.isAtMostOnce)) {
           throw refusal ?? refusals[0] ?? new UnreachableError("UNREACHABLE", error.detail);
         }
-        if (now() >= warnAt) {
-          warnAt = now() + 60_000;
+        if (now() >= Math.max(warnAt, lane.nextWarningAt)) {
+          lane.nextWarningAt = now() + 60_000;
           warn(`${words[0]} is still being repeated: ${error.message}`);
         }
       } finally {
@@ -116,7 +115,7 @@ export class Exchange {
     const handshakeMs = Math.min(shareMs(untried), timeoutMs);
     // A repeat would wait for slow commits again. Time for one attempt at the next proxy always remains.
     const extensionMs = Math.max(Math.min(this.#attemptMs, remainingMs - timeoutMs - this.#attemptMs), 0);
-    const isBlocking = blockMs > 0;
+    const isBlocking = blockMs > POLL_MS;
     return { words, lane, isBlocking, handshakeMs, timeoutMs, extensionMs, cancellation: this.#cancellation };
   }
 
@@ -124,6 +123,9 @@ export class Exchange {
   async #run(attempt: Attempt): Promise<unknown> {
     const { lane } = attempt;
     const plannedEnd = now() + attempt.timeoutMs + attempt.extensionMs;
+    if (attempt.isBlocking) {
+      lane.blocked++;
+    }
     try {
       this.#cancellation.throwIfAborted();
       const reply = await this.pool.route().send(attempt);
@@ -141,7 +143,9 @@ export class Exchange {
       this.deadline = this.#deadlineAfterProgress(now() - plannedEnd);
       throw error;
     } finally {
-      if (!attempt.isBlocking) {
+      if (attempt.isBlocking) {
+        lane.blocked--;
+      } else {
         lane.window.give();
       }
     }

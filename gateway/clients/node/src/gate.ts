@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { checkName, checkOffset, checkOptions, checkType } from "./arguments.js";
 import { Cancellation } from "./cancellation.js";
 import { hasVerdict, InDoubtError, LockLostError } from "./errors.js";
-import { BLOCK_MS, Exchange } from "./exchange.js";
+import { Exchange } from "./exchange.js";
 import type { HeldLock } from "./held.js";
 import { type LockOptions, Locks } from "./locks.js";
 import { Pool } from "./pool.js";
@@ -187,7 +187,7 @@ export class Gate {
     const options = { cancellation, deadline: Infinity };
     if (isCaughtUp) {
       try {
-        return await new Exchange(this.#pool, options).send([...words, "BLOCK", BLOCK_MS], BLOCK_MS);
+        return await new Exchange(this.#pool, options).send(words, this.#pool.lanes.of("FG.READ").nextBlockMs());
       } catch (error) {
         if (!hasVerdict(error, "OVERLOADED")) {
           throw error;

@@ -6,6 +6,13 @@ export type Channel = "leases" | "data";
 
 const SERIAL_WINDOW = 16;
 
+/** How long the proxy holds a waiting command. A short time shows a silent proxy. */
+export const BLOCK_MS = 2000;
+/** The shortest block, which goes through the window. With 0, the proxy would not skip a waiter that has died. */
+export const POLL_MS = 1;
+const BLOCK_SPREAD_MS = 50;
+const BLOCK_MAX_MS = 60_000;
+
 /** A kind of command, with its own limit on those in flight. A burst of one kind therefore starves no other. */
 export class Lane {
   readonly window: Semaphore;
@@ -15,12 +22,20 @@ export class Lane {
   verdictAt = -Infinity;
   /** Why the latest attempt had no verdict, if it had none. */
   failure: string | undefined;
+  /** The number of commands that the proxy holds. */
+  blocked = 0;
+  nextWarningAt = 0;
 
   constructor(
     readonly channel: Channel,
     size: number,
   ) {
     this.window = new Semaphore(size);
+  }
+
+  /** Many waiting commands block for longer, or their repeats would overload the servers. */
+  nextBlockMs(): number {
+    return BLOCK_MS + Math.round(Math.random() * Math.min(this.blocked * BLOCK_SPREAD_MS, BLOCK_MAX_MS - BLOCK_MS));
   }
 
   onVerdict(): void {

@@ -101,3 +101,22 @@ describe("a gate", { concurrency: true, timeout: 60_000 }, () => {
     assert.equal(String(await gate.last("a")), "sl\r\now");
   });
 });
+
+// Its load would disturb the timing of the tests above.
+test("many waiters block for longer, and move from a silent proxy together", async (context) => {
+  const blocks = [];
+  const replyTo = (command, _, words) => {
+    if (command !== "FG.ACQUIRE") {
+      return "+OK\r\n";
+    }
+    blocks.push(Number(words.at(-1)));
+    return blocks.at(-1) === 1 ? ":1\r\n" : undefined;
+  };
+  const grantPolls = (command, _, words) =>
+    command === "FG.ACQUIRE" && words.at(-1) !== "1" ? "-MALFORMED not a poll\r\n" : grantAll(command);
+  const proxies = [await startProxy(context, { replyTo }), await startProxy(context, { replyTo: grantPolls })];
+  const gate = gateOf(context, proxies, "3s");
+  const signal = AbortSignal.timeout(20_000);
+  await Promise.all(Array.from({ length: 500 }, (_, index) => gate.withLock(`${index}`, () => {}, { signal })));
+  assert.ok(Math.max(...blocks) > 20_000);
+});
