@@ -27,8 +27,7 @@ record ServerMemory(long heap, long direct, long pss) {
         long pss = 0;
         for (final ProcessHandle server : servers) {
             final String pid = Long.toString(server.pid());
-            final String report = ProgramOutput.of(
-                            new ProcessBuilder(jcmd, pid, "GC.class_histogram\nVM.info"))
+            final String report = ProgramOutput.of(new ProcessBuilder(jcmd, pid, "GC.class_histogram\nVM.info"))
                     .checked("jcmd");
             heap += find("Total +\\d+ +(\\d+)", report) >> 10;
             direct += find("Other \\(reserved=\\d+KB, committed=(\\d+)", report);

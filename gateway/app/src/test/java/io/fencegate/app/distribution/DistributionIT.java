@@ -100,8 +100,7 @@ class DistributionIT {
         assertTrue(Files.isRegularFile(list), "the list of what is in it is made online only: build without -o");
         final String bill = Files.readString(list);
         for (final Path jar : libraries()) {
-            final String name =
-                    jar.getFileName().toString().replaceFirst("(-native|-linux-x86_64)?\\.jar$", "");
+            final String name = jar.getFileName().toString().replaceFirst("(-native|-linux-x86_64)?\\.jar$", "");
             final int dash = name.startsWith("fencegate-")
                     ? name.indexOf('-', "fencegate-".length())
                     : name.replaceFirst("-\\d.*", "").length();

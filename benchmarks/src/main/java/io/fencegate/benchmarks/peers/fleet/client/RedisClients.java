@@ -1,6 +1,5 @@
 package io.fencegate.benchmarks.peers.fleet.client;
 
-import java.util.concurrent.Semaphore;
 import io.fencegate.benchmarks.peers.load.ClientErrors;
 import io.fencegate.benchmarks.peers.load.FleetClient;
 import io.fencegate.benchmarks.peers.load.FleetLoad;
@@ -17,6 +16,7 @@ import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
