@@ -8,6 +8,8 @@ import io.fencegate.benchmarks.peers.PeersSize;
 import io.fencegate.benchmarks.peers.ReplicatedBenchmark;
 import io.fencegate.benchmarks.peers.fleet.FleetBenchmark;
 import io.fencegate.benchmarks.peers.fleet.FleetStep;
+import io.fencegate.benchmarks.peers.jobs.ClusterBenchmark;
+import io.fencegate.benchmarks.peers.jobs.ClusterSize;
 import io.fencegate.benchmarks.peers.jobs.JobsBenchmark;
 import io.fencegate.benchmarks.peers.jobs.JobsSize;
 import io.fencegate.benchmarks.run.Benchmark;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "With --replicated, every system has three members and syncs each write. Blocking and pipelined"
                     + " writes are measured, and no locks.",
             "With --jobs, whole jobs such as lock, write and unlock are compared with Redis and Valkey, and a contended"
-                    + " lock with etcd and ZooKeeper.",
+                    + " lock and three hosts with etcd and ZooKeeper.",
             "With --fleet, thousands of clients hold locks over TLS while the three servers are killed and restarted."
         },
         footer = {
@@ -63,7 +66,7 @@ final class PeersCommand implements Callable<Integer> {
             paramLabel = "NAME",
             description = "Systems to compare with: redis, valkey, postgresql, etcd, zookeeper, hazelcast, bookkeeper"
                     + "; with --replicated: echo, etcd, zookeeper; with --jobs: redis, valkey, etcd, zookeeper"
-                    + "; with --fleet: fencegate, zookeeper (default: all).")
+                    + ", or fencegate for no peer; with --fleet: fencegate, zookeeper (default: all).")
     private List<String> names = List.of();
 
     @Option(
@@ -117,7 +120,8 @@ final class PeersCommand implements Callable<Integer> {
     @Option(
             names = "--logs",
             paramLabel = "DIR",
-            description = "With --fleet, keep the logs of servers and clients in this directory.")
+            description =
+                    "With --fleet or jobs on three hosts, keep the logs of servers and clients in this directory.")
     private Path logs;
 
     PeersCommand(final Terminal terminal, final Interruption interruption) {
@@ -140,6 +144,11 @@ final class PeersCommand implements Callable<Integer> {
                         Installation.ofCheckout(), chosen, FleetStep.parse(fleet), logs, terminal::printNotice)
                 : benchmark(PeersSize.of(chosen, writers(), length, seconds));
         runner.run(new NamedBenchmark("peers", "the comparison with peers", comparison), Effort.FULL, Idling.fitting());
+        if (jobs.hasCluster()) {
+            final ClusterSize size = jobs.clusterSize(PeersSize.of(chosen, writers(), length, seconds));
+            final Benchmark hosts = new ClusterBenchmark(Installation.ofCheckout(), size, logs, terminal::printNotice);
+            runner.run(new NamedBenchmark("hosts", "the jobs on three hosts", hosts), Effort.FULL, Idling.fitting());
+        }
         return runner.finish(PeersBenchmark.CHART);
     }
 
@@ -156,7 +165,8 @@ final class PeersCommand implements Callable<Integer> {
             return FleetBenchmark.SYSTEMS;
         }
         if (jobs.isChosen()) {
-            return JobsSize.allPeers();
+            return Stream.concat(JobsSize.allPeers().stream(), Stream.of("fencegate"))
+                    .toList();
         }
         return isReplicated ? ReplicatedBenchmark.names() : PeersSize.allNames();
     }
@@ -193,8 +203,8 @@ final class PeersCommand implements Callable<Integer> {
 
     private void checkFleet() {
         if (fleet == null) {
-            if (logs != null) {
-                throw options.wrong("--logs needs --fleet");
+            if (logs != null && !jobs.hasCluster()) {
+                throw options.wrong("--logs needs --fleet or a job on three hosts");
             }
             return;
         }

@@ -1,10 +1,7 @@
 package io.fencegate.benchmarks.peers;
 
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
-import io.fencegate.benchmarks.peers.server.PeerCluster;
 import io.fencegate.benchmarks.peers.server.PeerServer;
-import io.fencegate.benchmarks.peers.server.Programs;
-import io.fencegate.benchmarks.peers.server.ServerGroup;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
 import io.fencegate.benchmarks.testbed.Installation;
 import io.fencegate.benchmarks.testbed.Testbed;
@@ -48,14 +45,6 @@ public record PeerSystem(
         final ServerProcess process = testbed.startPeer(server, durability.isSynced());
         final List<String> command = testbed.installation().java(name, adapter, process.port());
         return new MeasuredSystem(title, List.of(process.handle()), testbed.startLoads(command, processes));
-    }
-
-    /** Starts a cluster in place of its server, and one process of its clients. */
-    public MeasuredSystem start(final Testbed testbed, final PeerCluster cluster) throws IOException {
-        final ServerGroup members = testbed.add(cluster.start(testbed.scratch()));
-        final List<String> command =
-                Programs.java(testbed.installation().libraries().classPathOf(name), adapter, members.ports());
-        return new MeasuredSystem(title, members.handles(), testbed.startLoads(command, 1));
     }
 
     /** Returns the same system with another adapter. */

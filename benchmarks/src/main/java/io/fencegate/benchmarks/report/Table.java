@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Formats the rows of a report as text, Markdown or JSON. */
-final class Table {
+public final class Table {
     private static final String INDENT = "       ";
 
     private Table() {}

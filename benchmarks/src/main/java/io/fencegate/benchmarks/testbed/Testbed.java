@@ -20,9 +20,11 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.tuning.cpu.CpuList;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -67,6 +69,25 @@ public final class Testbed implements AutoCloseable {
     /** Closes something with the testbed, before everything that was started earlier. */
     public <T extends AutoCloseable> T add(final T component) {
         return components.add(component);
+    }
+
+    /** Copies the logs of the processes that start from now on to a directory, once those have stopped. */
+    public void keepLogs(final Path kept) throws IOException {
+        Files.createDirectories(kept);
+        components.<Closeable>add(() -> copyLogs(scratch.directory(), kept));
+    }
+
+    /** Flight recordings are kept too. */
+    private static void copyLogs(final Path directory, final Path kept) throws IOException {
+        try (Stream<Path> files = Files.find(
+                directory,
+                3,
+                (file, any) -> file.toString().matches(".*\\.(log|jfr)") && !file.endsWith("recording.log"))) {
+            for (final Path file : files.toList()) {
+                final String name = file.getParent().getFileName() + "-" + file.getFileName();
+                Files.copy(file, kept.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
     }
 
     public Path newDirectory() throws IOException {

@@ -6,6 +6,7 @@ import io.fencegate.benchmarks.peers.load.PeerClient;
 import io.fencegate.benchmarks.peers.load.PeerLoad;
 import io.fencegate.benchmarks.peers.load.PeerLock;
 import io.fencegate.benchmarks.peers.load.Pipeline;
+import io.fencegate.benchmarks.run.ProgramOutput;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.Receipt;
@@ -15,8 +16,11 @@ import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.error.LockLostException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -28,17 +32,30 @@ import org.agrona.CloseHelper;
 public final class ConnectionPeer implements Peer {
     private final Path directory;
     private final String url;
+    private final List<String> revokeCommand;
     private FencegateConnection shared;
     private FencegateClient operator;
 
-    private ConnectionPeer(final Path directory, final String url) {
+    private ConnectionPeer(final Path directory, final String url, final List<String> revokeCommand) {
         this.directory = directory;
         this.url = url;
+        this.revokeCommand = revokeCommand;
     }
 
     /** Serves load commands. The arguments are the server's endpoints file and a connection string. */
     public static void main(final String[] args) throws Exception {
-        PeerLoad.serveProcess(new ConnectionPeer(Path.of(args[0]).getParent(), args[1]));
+        PeerLoad.serveProcess(new ConnectionPeer(Path.of(args[0]).getParent(), args[1], List.of()));
+    }
+
+    /** The load process of a cluster, which has no local data directory. */
+    public static final class Remote {
+        private Remote() {}
+
+        /** Serves load commands. The arguments are a connection string, and the command that revokes a lease. */
+        public static void main(final String[] args) throws Exception {
+            PeerLoad.serveProcess(
+                    new ConnectionPeer(null, args[0], List.of(args).subList(1, args.length)));
+        }
     }
 
     @Override
@@ -55,7 +72,13 @@ public final class ConnectionPeer implements Peer {
     }
 
     /** The old holder is not notified, so it is the gateway that refuses its next write. */
-    private void revoke(final String resource) {
+    private void revoke(final String resource) throws IOException {
+        if (directory == null) {
+            final List<String> command = new ArrayList<>(revokeCommand);
+            command.add(resource);
+            ProgramOutput.of(new ProcessBuilder(command)).checked("fencegate revoke");
+            return;
+        }
         if (operator == null) {
             final LocalEndpoints endpoints = LocalEndpoints.read(directory);
             operator = FencegateClient.connect(
@@ -84,7 +107,7 @@ public final class ConnectionPeer implements Peer {
         }
 
         @Override
-        public FencedWrites open(final String resource, final long token) {
+        public FencedWrites open(final String resource, final long token) throws IOException {
             final FencedLock lock = gate.lock(resource);
             if (!lock.tryLock()) {
                 revoke(resource);

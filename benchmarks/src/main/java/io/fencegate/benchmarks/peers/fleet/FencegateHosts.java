@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.peers.fleet;
 
+import io.fencegate.benchmarks.peers.client.ConnectionPeer;
 import io.fencegate.benchmarks.peers.fleet.client.Candidates;
 import io.fencegate.benchmarks.peers.fleet.client.JavaHolders;
 import io.fencegate.benchmarks.peers.fleet.client.RedisClients;
@@ -7,6 +8,7 @@ import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.peers.server.ServerGroup;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
 import io.fencegate.benchmarks.run.ProgramOutput;
+import io.fencegate.benchmarks.testbed.Build;
 import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusQuery;
@@ -22,28 +24,42 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Three {@code fencegate server} processes with their defaults, set up as in the manual. One thread. */
-final class FencegateHosts implements FleetCluster {
+public final class FencegateHosts implements FleetCluster {
     /** The proxy has the port after the host's own. */
     private static final int PROXY_OFFSET = 36;
 
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
+    private static final int STATUS_ATTEMPTS = 20;
+
+    /** As in the peers' adapters. */
+    private static final String LOAD_TIMEOUTS = "&ttl=60s&timeout=30s";
 
     private final List<Integer> ports = ServerGroup.freePorts(PROXY_OFFSET + 1);
-    private final List<String> launcher;
+    private final Build build;
     private final SelfSigned tls;
     private final Path login;
     private final ServerGroup servers;
+    private final Path secret;
+    private final Duration startTime;
 
-    FencegateHosts(final Testbed testbed, final SelfSigned tls, final Path sharedMemory) throws IOException {
+    /** Creates a cluster, and waits until it is healthy. */
+    public FencegateHosts(
+            final Testbed testbed,
+            final Build build,
+            final SelfSigned tls,
+            final Path sharedMemory,
+            final Launch launch)
+            throws IOException {
         this.tls = tls;
-        launcher = testbed.installation().launcher();
+        this.build = build;
         final Path parent = testbed.scratch().directory().toAbsolutePath();
-        final Path secret = parent.resolve("cluster.secret");
+        secret = parent.resolve("cluster.secret");
         final String members = ServerGroup.loopback(ports, 0);
         login = parent.resolve("app.login");
         run("server", "secret", secret.toString(), "--client=" + login);
+        final long startNs = System.nanoTime();
         run("server", "create", "--members=" + members, "--node=0", "--dir=" + parent.resolve("data0"));
-        final String jvmFlags = ServerMemory.JVM_FLAG + " " + System.getenv().getOrDefault("FENCEGATE_JVM_ARGS", "");
+        final String jvmFlags = launch.jvmFlag() + " " + System.getenv().getOrDefault("FENCEGATE_JVM_ARGS", "");
         final ServerGroup.Command host = (member, directory, all) -> command(
                 jvmFlags,
                 "server",
@@ -56,17 +72,28 @@ final class FencegateHosts implements FleetCluster {
                 "--set=memory.directory=" + sharedMemory,
                 "--set=proxy.tls.certificate=" + tls.certificate(),
                 "--set=proxy.tls.key=" + tls.key());
-        servers = testbed.add(ServerGroup.start(parent, ports, host, ServerProcess::hasPrintedReady));
-        run(
-                "sequencer",
-                "access",
-                "allow",
-                "app",
-                "",
-                "acquire",
-                "watch",
-                "--url=fencegate://" + members,
-                "--credentials=" + secret);
+        servers = testbed.add(ServerGroup.start(parent, ports, launch.prefixed(host), ServerProcess::hasPrintedReady));
+        startTime = Duration.ofNanos(awaitHealthy() - startNs);
+        ProgramOutput.of(new ProcessBuilder(asOperator("sequencer", "access", "allow", "app", "", "acquire", "watch")))
+                .checked("fencegate sequencer access");
+    }
+
+    /** Returns when the first {@code status} began that reported HEALTHY. None runs earlier, to spare the hosts' CPU. */
+    private long awaitHealthy() throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            awaitLeaders();
+            final long readyNs = System.nanoTime();
+            final ProgramOutput status = ProgramOutput.of(new ProcessBuilder(asOperator("status")));
+            if (status.exitCode() == 0 || attempt == STATUS_ATTEMPTS) {
+                status.checked("fencegate status");
+                return readyNs;
+            }
+        }
+    }
+
+    @Override
+    public Duration startTime() {
+        return startTime;
     }
 
     @Override
@@ -102,14 +129,23 @@ final class FencegateHosts implements FleetCluster {
                         ServerGroup.loopback(ports, PROXY_OFFSET),
                         tls.certificate().toString(),
                         login.toString());
-            case UDP ->
-                Programs.ownJava(
-                        JavaHolders.class,
-                        "fencegate://" + ServerGroup.loopback(ports, 0) + "?gateway=auto&credentials=" + encode(login));
+            case UDP -> Programs.ownJava(JavaHolders.class, udpUrl());
             case ELECTION -> Programs.ownJava(Candidates.class, urlOf(ports));
             case BULK, BURST -> Programs.ownJava(JavaHolders.class, urlOfOneProxy());
             default -> Programs.ownJava(JavaHolders.class, urlOf(ports));
         };
+    }
+
+    @Override
+    public List<String> load(final boolean isTls) {
+        final String url = (isTls ? urlOf(ports) : udpUrl()) + LOAD_TIMEOUTS;
+        final List<String> command = Programs.ownJava(build.classPath(), ConnectionPeer.Remote.class, url);
+        command.addAll(asOperator("revoke"));
+        return command;
+    }
+
+    private String udpUrl() {
+        return "fencegate://" + ServerGroup.loopback(ports, 0) + "?gateway=auto&credentials=" + encode(login);
     }
 
     /** Returns the connection string of clients that are to compete at one proxy. */
@@ -135,9 +171,18 @@ final class FencegateHosts implements FleetCluster {
         ProgramOutput.of(new ProcessBuilder(command("", args))).checked("fencegate " + args[0] + " " + args[1]);
     }
 
+    /** Without a cache, the launcher does not build a class archive in the background. */
+    private List<String> asOperator(final String... args) {
+        final List<String> command = new ArrayList<>(List.of("env", "FENCEGATE_CACHE="));
+        command.addAll(command("", args));
+        command.add("--url=fencegate://" + ServerGroup.loopback(ports, 0));
+        command.add("--credentials=" + secret);
+        return command;
+    }
+
     private List<String> command(final String jvmFlags, final String... args) {
         final List<String> command = new ArrayList<>(List.of("env", "FENCEGATE_JVM_ARGS=" + jvmFlags));
-        command.addAll(launcher);
+        command.addAll(build.launcher());
         command.addAll(List.of(args));
         return command;
     }

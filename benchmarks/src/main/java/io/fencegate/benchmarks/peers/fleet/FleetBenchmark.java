@@ -2,20 +2,17 @@ package io.fencegate.benchmarks.peers.fleet;
 
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.peers.server.Hosts;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.testbed.Build;
 import io.fencegate.benchmarks.testbed.Installation;
 import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.harness.SelfSigned;
-import java.io.Closeable;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Runs the steps of the fleet job on a cluster of Fencegate, and then on one of ZooKeeper.
@@ -53,15 +50,19 @@ public record FleetBenchmark(
         try (Testbed testbed = new Testbed(installation, run)) {
             final Path directory = testbed.scratch().directory().toAbsolutePath();
             if (logs != null) {
-                final Path kept = Files.createDirectories(logs.resolve(system));
-                testbed.<Closeable>add(() -> copyLogs(directory, kept));
+                testbed.keepLogs(logs.resolve(system));
             }
             results.print("starting in " + directory);
             final SelfSigned tls = SelfSigned.create(directory, "IP:127.0.0.1,DNS:localhost");
+            final Hosts.Launch launch = new Hosts.Launch(List.of(), ServerMemory.JVM_FLAG);
             final FleetCluster cluster = system.equals(FENCEGATE)
                     ? new FencegateHosts(
-                            testbed, tls, testbed.add(run.buffers()).directory().toAbsolutePath())
-                    : new ZooKeeperHosts(testbed, tls);
+                            testbed,
+                            Build.own(installation),
+                            tls,
+                            testbed.add(run.buffers()).directory().toAbsolutePath(),
+                            launch)
+                    : new ZooKeeperHosts(testbed, tls, launch);
             runSteps(plan, cluster, testbed, run, results);
         } catch (final Exception failure) {
             fail("the cluster", failure, run, results);
@@ -105,17 +106,6 @@ public record FleetBenchmark(
     private static void fail(final String what, final Exception failure, final Run run, final FleetResults results) {
         if (!run.isStopped()) {
             results.fail(what, (failure instanceof ExecutionException ? failure.getCause() : failure).toString());
-        }
-    }
-
-    /** Flight recordings are kept too. */
-    private static void copyLogs(final Path directory, final Path kept) throws IOException {
-        try (Stream<Path> files =
-                Files.find(directory, 2, (file, any) -> file.toString().matches(".*\\.(log|jfr)"))) {
-            for (final Path file : files.toList()) {
-                final String name = file.getParent().getFileName() + "-" + file.getFileName();
-                Files.copy(file, kept.resolve(name), StandardCopyOption.REPLACE_EXISTING);
-            }
         }
     }
 }

@@ -9,10 +9,11 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** A ZooKeeper ensemble that also has ports for TLS. One thread. */
-final class ZooKeeperHosts implements FleetCluster {
+public final class ZooKeeperHosts implements FleetCluster {
     private static final String PACKAGE = "io.fencegate.benchmarks.peers.zookeeper.";
     private static final int TLS_OFFSET = 3;
     private static final int STATUS_TIMEOUT_MS = 5_000;
@@ -24,8 +25,10 @@ final class ZooKeeperHosts implements FleetCluster {
     private final String classPath;
     private final SelfSigned tls;
     private final ServerGroup servers;
+    private final Duration startTime;
 
-    ZooKeeperHosts(final Testbed testbed, final SelfSigned tls) throws IOException {
+    /** Starts the servers, and waits until they have a leader. */
+    public ZooKeeperHosts(final Testbed testbed, final SelfSigned tls, final Launch launch) throws IOException {
         this.tls = tls;
         classPath = testbed.installation().libraries().classPathOf("zookeeper");
         final Path keyStore = tls.key().resolveSibling("keystore.pem");
@@ -39,8 +42,12 @@ final class ZooKeeperHosts implements FleetCluster {
                         ServerGroup.join(all),
                         keyStore.toString()),
                 HEAP,
-                ServerMemory.JVM_FLAG);
-        servers = testbed.add(ServerGroup.start(testbed.scratch().directory(), ports, host, started -> true));
+                launch.jvmFlag());
+        final long startNs = System.nanoTime();
+        servers = testbed.add(
+                ServerGroup.start(testbed.scratch().directory(), ports, launch.prefixed(host), started -> true));
+        awaitLeaders();
+        startTime = Duration.ofNanos(System.nanoTime() - startNs);
     }
 
     @Override
@@ -62,6 +69,20 @@ final class ZooKeeperHosts implements FleetCluster {
                 PACKAGE + "ZooKeeperFleet",
                 ServerGroup.loopback(ports, TLS_OFFSET),
                 tls.certificate().toString());
+    }
+
+    @Override
+    public Duration startTime() {
+        return startTime;
+    }
+
+    @Override
+    public List<String> load(final boolean isTls) {
+        final String adapter = PACKAGE + "ZooKeeperPeer";
+        return isTls
+                ? Programs.java(
+                        classPath, adapter, servers.ports(), tls.certificate().toString())
+                : Programs.java(classPath, adapter, servers.ports());
     }
 
     /** It is empty while the server does not serve. */

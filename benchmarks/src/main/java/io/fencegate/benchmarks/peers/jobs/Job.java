@@ -34,9 +34,6 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
             new Job("everyday-3", JobLoad.EVERYDAY, PAGE_CACHE, Variant.THREE_NODES, List.of(p50(IPC, 3))),
             of("cycle-synced", JobLoad.CYCLE, SYNCED, p50(IPC, 1.2), p50(UDP, 1.2)),
             of("single-call", JobLoad.SINGLE_CALL, PAGE_CACHE, p50(IPC, 0.3), p50(UDP, 0.9)),
-            new Job("cycle-replicated", JobLoad.CYCLE, SYNCED, Variant.REPLICATED, List.of(p50(UDP, 0.8))),
-            new Job("everyday-replicated", JobLoad.EVERYDAY, SYNCED, Variant.REPLICATED, List.of(p50(UDP, 0.6))),
-            new Job("single-call-replicated", JobLoad.SINGLE_CALL, SYNCED, Variant.REPLICATED, List.of(p50(UDP, 0.5))),
             of("async", JobLoad.ASYNC, PAGE_CACHE, rate(IPC, 15), rate(UDP, 8)),
             of("async-synced", JobLoad.ASYNC, SYNCED, rate(UDP, 3)),
             of("threads", JobLoad.THREADS, PAGE_CACHE, rate(UDP, 3)),
@@ -66,8 +63,6 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
         ONE_CORE,
         /** Three sequencer nodes in the server's process, instead of one. */
         THREE_NODES,
-        /** Three sequencer nodes and three gateway members in the server's process, against a ZooKeeper ensemble. */
-        REPLICATED,
         /** Clients use TLS: Fencegate's to a proxy in the server's process. The transport is that of the proxy. */
         TLS
     }
@@ -108,25 +103,12 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
 
     /** Returns whether a profile that spins cannot be measured, because its server would have to be suspended. */
     boolean needsSleepingServer() {
-        return variant == Variant.THREE_NODES
-                || variant == Variant.REPLICATED
-                || variant == Variant.TLS
-                || load.isCold();
+        return variant == Variant.THREE_NODES || variant == Variant.TLS || load.isCold();
     }
 
     /** Returns the server's further settings, as {@code name=value}. */
     String[] settings() {
-        final String threeNodes = Settings.SEQUENCER_NODES.name() + "=3";
-        return switch (variant) {
-            case THREE_NODES -> new String[] {threeNodes};
-            case REPLICATED -> new String[] {threeNodes, Settings.GATEWAY_NODES.name() + "=3"};
-            default -> new String[0];
-        };
-    }
-
-    /** Returns the names of the peers that it is compared with. */
-    List<String> peers() {
-        return variant == Variant.REPLICATED ? List.of("zookeeper") : load.peers();
+        return variant == Variant.THREE_NODES ? new String[] {Settings.SEQUENCER_NODES.name() + "=3"} : new String[0];
     }
 
     /** Returns the transports that have a row. */
@@ -139,7 +121,6 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
             case PLAIN, WORST_START -> "";
             case ONE_CORE -> " on one core";
             case THREE_NODES -> " with three sequencer nodes";
-            case REPLICATED -> " on three replicas";
             case TLS -> " over TLS";
         };
         return name + ": " + load + where + ", " + durability;

@@ -12,6 +12,10 @@ enum JobLoad {
             "single-calls",
             0,
             "check-single-calls"),
+    /** A cluster is too slow to get beyond the first use of 1,000 names. */
+    SINGLE_CALL_FEW(
+            "the single call on 16 names in turn", "open-single-calls 16 %d", "single-calls", 0, "check-single-calls"),
+    LARGE("64 threads write 60 KB records", "open-shared 64 60000", "write-only", 0, "check-writes"),
     OWN_LOCKS("lock, write, unlock by 64 threads", "open-cycles 64 %d", "cycle", 0, "contend"),
     ASYNC("writeAsync", "open 1 %d", "pipeline", 1000, "fence-pipeline"),
     THREADS("blocking writes of 16 threads", "open-shared 16 %d", "write", 0, "fence"),

@@ -6,7 +6,6 @@ import io.fencegate.benchmarks.peers.PeerSystem;
 import io.fencegate.benchmarks.peers.PeerSystems;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
-import io.fencegate.benchmarks.peers.server.ZooKeeperCluster;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
@@ -90,7 +89,7 @@ public final class JobsBenchmark implements Benchmark {
     /** Returns the chosen peers of a job that are installed, and adds a row for the others, or if none is chosen. */
     private List<PeerSystem> installedPeers(final Job job, final List<Measure> rows) {
         final List<PeerSystem> suitable = systems.stream()
-                .filter(system -> job.peers().contains(system.name()))
+                .filter(system -> job.load().peers().contains(system.name()))
                 .filter(system -> system.classes().contains(job.durability()))
                 .toList();
         final List<PeerSystem> chosen = suitable.stream()
@@ -196,11 +195,7 @@ public final class JobsBenchmark implements Benchmark {
                 }
             }
             for (final PeerSystem peer : peers) {
-                subjects.add(
-                        job.variant() == Job.Variant.REPLICATED
-                                ? peer.start(testbed, new ZooKeeperCluster(installation.libraries()))
-                                : peer.start(
-                                        testbed, job.durability(), job.load().processes()));
+                subjects.add(peer.start(testbed, job.durability(), job.load().processes()));
             }
             return new JobRun(run, size, job, servers, subjects).measure();
         }

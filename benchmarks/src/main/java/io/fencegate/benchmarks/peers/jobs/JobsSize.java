@@ -29,7 +29,7 @@ public record JobsSize(
     private static final int MANY_STARTS = 10;
 
     /** With the default blocks, a cold start then has 600 cycles. */
-    private static final int COLD_BLOCK_FACTOR = 6;
+    static final int COLD_BLOCK_FACTOR = 6;
 
     /** Freezes the lists. */
     public JobsSize {
@@ -41,7 +41,8 @@ public record JobsSize(
 
     /** {@return the names of all jobs, in the order of the table} */
     public static List<String> allJobs() {
-        return Stream.concat(Job.ALL.stream().map(Job::name), OverheadJobs.NAMES.stream())
+        return Stream.of(Job.ALL.stream().map(Job::name).toList(), OverheadJobs.NAMES, ClusterBenchmark.jobs())
+                .flatMap(List::stream)
                 .toList();
     }
 

@@ -24,6 +24,17 @@ final class LockCycles implements AutoCloseable {
         return block;
     }
 
+    /** Runs cycles on one resource, without reads, and returns their number. The next block checks their records. */
+    long count(final long durationNs) throws Exception {
+        final long endNs = System.nanoTime() + durationNs;
+        long count = 0;
+        do {
+            cycles.get(0).exchange();
+            count++;
+        } while (System.nanoTime() - endNs < 0);
+        return count;
+    }
+
     @Override
     public void close() {
         loop.close();

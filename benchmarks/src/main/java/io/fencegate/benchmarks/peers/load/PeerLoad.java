@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,8 @@ import java.util.concurrent.TimeUnit;
  *   <li>{@code open WRITERS LENGTH}: connects writers, each with a resource of its own
  *   <li>{@code open-shared WRITERS LENGTH}: the same, on one connection if the library lets threads share it
  *   <li>{@code write MILLIS [RATE]}: one block of all writers, then each reads back what it wrote last
+ *   <li>{@code write-only MILLIS}: the same without the reads
+ *   <li>{@code check-writes}: those reads
  *   <li>{@code fence}: a newer holder opens each resource, the writers must be refused, and are closed
  *   <li>{@code pipeline MILLIS WINDOW}: one block of the only writer, with so many writes pending
  *   <li>{@code fence-pipeline}: as {@code fence}, for a pipelined write of the only writer
@@ -29,6 +32,7 @@ import java.util.concurrent.TimeUnit;
  *   <li>{@code lock MILLIS}: one block of acquire and release, one client
  *   <li>{@code open-cycles THREADS LENGTH}: connects threads as {@code open-shared} does, each with a lock of its own
  *   <li>{@code cycle MILLIS}: one block in which those threads lock, write and unlock
+ *   <li>{@code count-cycles MILLIS}: nothing but cycles on the first of those locks; responds with their number
  *   <li>{@code open-new-names LENGTH}: connects one client
  *   <li>{@code new-names MILLIS RATE}: one block in which it locks, writes and unlocks a new resource each time
  *   <li>{@code check-new-names}: reads those resources, and then does as {@code contend}
@@ -42,6 +46,7 @@ import java.util.concurrent.TimeUnit;
  *   <li>{@code fill RECORDS}: appends to the log
  *   <li>{@code read RECORDS}: reads the whole log, and responds with the nanoseconds that it took
  *   <li>{@code follow MILLIS RATE}: one block of writes to the log, each timed until a follower has it
+ *   <li>{@code disconnect}: closes all clients but the shared connection
  * </ul>
  */
 public final class PeerLoad {
@@ -77,13 +82,7 @@ public final class PeerLoad {
                 answers.flush();
             }
         } finally {
-            load.closeWriters();
-            close(load.locks);
-            close(load.cycles);
-            close(load.newNames);
-            close(load.singleCalls);
-            close(load.contender);
-            close(load.log);
+            load.disconnect();
             peer.close();
         }
     }
@@ -104,12 +103,14 @@ public final class PeerLoad {
             case "write" ->
                 write(millis(words[1]), words.length > 2 ? Integer.parseInt(words[2]) : 0)
                         .toWords();
+            case "write-only" -> loop.run(millis(words[1])).toWords();
             case "pipeline" ->
                 onlyWriter()
                         .pipeline(millis(words[1]), Integer.parseInt(words[2]))
                         .toWords();
             case "lock" -> lock(millis(words[1])).toWords();
             case "cycle" -> cycles.run(millis(words[1])).toWords();
+            case "count-cycles" -> Long.toString(cycles.count(millis(words[1])));
             case "new-names" ->
                 newNames.run(millis(words[1]), Integer.parseInt(words[2])).toWords();
             case "single-calls" -> singleCalls.run(millis(words[1])).toWords();
@@ -131,11 +132,13 @@ public final class PeerLoad {
             case "prove" -> FenceProof.show(peer, "proof-" + runs++);
             case "open" -> open(Integer.parseInt(words[1]), Integer.parseInt(words[2]), peer::connect);
             case "open-shared" -> open(Integer.parseInt(words[1]), Integer.parseInt(words[2]), peer::connectShared);
+            case "check-writes" -> checkWrites();
             case "fence" -> fence();
             case "fence-pipeline" -> {
                 onlyWriter().fencePipeline(peer);
                 closeWriters();
             }
+            case "disconnect" -> disconnect();
             case "contend" -> contend();
             case "open-new-names" -> {
                 close(newNames);
@@ -169,6 +172,19 @@ public final class PeerLoad {
             case "fill" -> log.fill(Long.parseLong(words[1]));
             default -> throw new IOException("no such command: " + words[0]);
         }
+    }
+
+    private void disconnect() throws Exception {
+        closeWriters();
+        for (final AutoCloseable load : Arrays.asList(locks, cycles, newNames, singleCalls, contender, log)) {
+            close(load);
+        }
+        locks = null;
+        cycles = null;
+        newNames = null;
+        singleCalls = null;
+        contender = null;
+        log = null;
     }
 
     private void contend() throws Exception {
@@ -217,10 +233,14 @@ public final class PeerLoad {
             throw new IOException("no writers are open");
         }
         final Block block = loop.run(durationNs, rate);
+        checkWrites();
+        return block;
+    }
+
+    private void checkWrites() throws Exception {
         for (final Writer writer : writers) {
             writer.check();
         }
-        return block;
     }
 
     private Writer onlyWriter() throws IOException {

@@ -28,7 +28,7 @@ public final class EtcdServer implements PeerServer, PeerCluster {
             throw new IllegalArgumentException("etcd syncs each write");
         }
         final int port = ServerProcess.freePort();
-        final List<String> command = command(0, directory, port, List.of(ServerProcess.freePort()));
+        final List<String> command = command(0, directory, url(port), List.of(ServerProcess.freePort()));
         return ServerProcess.start(command, directory, port, "TERM");
     }
 
@@ -40,13 +40,14 @@ public final class EtcdServer implements PeerServer, PeerCluster {
                 (member, directory, ports) -> command(
                         member,
                         directory,
-                        ports.get(member),
+                        url(ports.get(member)),
                         ports.stream().map(port -> port + 1).toList()),
                 ServerProcess::takesConnections);
     }
 
-    private List<String> command(
-            final int member, final Path directory, final int port, final List<Integer> peerPorts) {
+    /** Returns the command of a member. Its URLs for clients are separated by commas. */
+    public List<String> command(
+            final int member, final Path directory, final String clientUrls, final List<Integer> peerPorts) {
         final String cluster = IntStream.range(0, peerPorts.size())
                 .mapToObj(i -> "member" + i + "=" + url(peerPorts.get(i)))
                 .collect(Collectors.joining(","));
@@ -54,14 +55,15 @@ public final class EtcdServer implements PeerServer, PeerCluster {
                 programs.find(PROGRAM).toString(),
                 "--name=member" + member,
                 "--data-dir=" + directory.resolve("data"),
-                "--listen-client-urls=" + url(port),
-                "--advertise-client-urls=" + url(port),
+                "--listen-client-urls=" + clientUrls,
+                "--advertise-client-urls=" + clientUrls,
                 "--listen-peer-urls=" + url(peerPorts.get(member)),
                 "--initial-advertise-peer-urls=" + url(peerPorts.get(member)),
                 "--initial-cluster=" + cluster);
     }
 
-    private static String url(final int port) {
+    /** Returns the URL of a loopback port without TLS. */
+    public static String url(final int port) {
         return "http://127.0.0.1:" + port;
     }
 }

@@ -1,6 +1,5 @@
 package io.fencegate.benchmarks.peers.server;
 
-import io.aeron.CommonContext;
 import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
@@ -50,16 +49,14 @@ public final class FencegateServer implements AutoCloseable {
         final List<String> command = new ArrayList<>(launcher);
         command.addAll(List.of("up", "--attached", "--profile=" + profile, "--dir=" + directory));
         command.add("--set=" + Settings.SEQUENCER_DURABILITY.name() + "=" + durability);
-        if (!has(settings, Settings.GATEWAY_NODES)) {
-            Map.of(
-                            Settings.JOURNAL_DURABILITY,
-                            durability,
-                            Settings.GATEWAY_UDP_REQUESTS,
-                            udp.get(0),
-                            Settings.GATEWAY_UDP_RESPONSES,
-                            udp.get(1))
-                    .forEach((setting, value) -> command.add("--set=" + setting.name() + "=" + value));
-        }
+        Map.of(
+                        Settings.JOURNAL_DURABILITY,
+                        durability,
+                        Settings.GATEWAY_UDP_REQUESTS,
+                        udp.get(0),
+                        Settings.GATEWAY_UDP_RESPONSES,
+                        udp.get(1))
+                .forEach((setting, value) -> command.add("--set=" + setting.name() + "=" + value));
         if (!has(settings, Settings.SEQUENCER_NODES)) {
             command.add("--nodes=1");
         }
@@ -106,14 +103,13 @@ public final class FencegateServer implements AutoCloseable {
         final LocalEndpoints endpoints = LocalEndpoints.read(directory());
         final String gateway = transport == Transport.IPC
                 ? "ipc&aeron-dir=" + encode(endpoints.aeronDirectory())
-                : urlForm(
-                        endpoints.gateway().startsWith(CommonContext.IPC_CHANNEL) ? udpChannel() : endpoints.gateway());
+                : urlForm(udpChannel());
         return "fencegate://" + endpoints.sequencer().replaceAll("\\d=", "") + URL_TIMEOUTS + "&gateway=" + gateway;
     }
 
-    /** Turns the UDP channel of a gateway, or those of its members, into a connection string's parameter. */
-    private static String urlForm(final String channels) {
-        return channels.replaceAll("aeron:udp\\?endpoint=([^|]+)\\|control=[^:]+:", "$1/");
+    /** Turns the UDP channel of a gateway into a connection string's parameter. */
+    private static String urlForm(final String channel) {
+        return channel.replaceAll("aeron:udp\\?endpoint=([^|]+)\\|control=[^:]+:", "$1/");
     }
 
     private static String encode(final String path) {

@@ -44,10 +44,10 @@ public record Programs(List<Path> directories) {
         return new Programs(found);
     }
 
-    /** Returns those of this machine, and after them the one to which a checkout's install script adds programs. */
+    /** Returns the directory to which a checkout's install script adds programs, and then those of this machine. */
     public static Programs ofCheckout(final Path home) {
         final List<Path> found = new ArrayList<>(ofMachine().directories);
-        found.add(home.resolve("benchmarks/target/peers/bin").toAbsolutePath());
+        found.add(0, home.resolve("benchmarks/target/peers/bin").toAbsolutePath());
         return new Programs(found);
     }
 

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -114,6 +115,19 @@ public final class ServerGroup implements AutoCloseable {
     /** {@return whether every member still runs} */
     public boolean isAlive() {
         return processes.stream().allMatch(ServerProcess::isAlive);
+    }
+
+    /** Returns the members' working directories. */
+    public List<Path> directories() {
+        return processes.stream().map(ServerProcess::directory).toList();
+    }
+
+    /** Waits for a condition, for as long as a start may take. */
+    void await(final BooleanSupplier isReady) throws IOException {
+        processes.get(0).await(first -> !isAlive() || isReady.getAsBoolean());
+        for (final ServerProcess process : processes) {
+            process.await(ServerProcess::isAlive);
+        }
     }
 
     /** Suspends a member with SIGSTOP, so that its connections stay open and silent. */

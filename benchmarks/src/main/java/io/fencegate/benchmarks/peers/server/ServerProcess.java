@@ -89,6 +89,10 @@ public final class ServerProcess implements AutoCloseable {
         return port;
     }
 
+    Path directory() {
+        return log.getParent();
+    }
+
     boolean isAlive() {
         return process.isAlive();
     }

@@ -1,5 +1,6 @@
 package io.fencegate.verification.harness.host;
 
+import io.fencegate.harness.SlowDisk;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.Shell;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.util.List;
 
 /** Makes a disk slow, through a library that its server preloads. A disk is named by its mount point. */
 public final class SyncDelay {
-    private static final String SOURCE = "gateway/verification/src/main/c/sync-delay.c";
     private static final Path LIBRARY = MountNamespace.ROOT.resolve("sync-delay.so");
 
     private SyncDelay() {}
@@ -21,26 +21,20 @@ public final class SyncDelay {
 
     /** Builds the library. Servers that are created from now on preload it. */
     public static void build() {
-        Shell.run(
-                "cc",
-                "-shared",
-                "-fPIC",
-                "-o",
-                LIBRARY.toString(),
-                Installation.checkout().resolve(SOURCE).toString());
+        Shell.run(SlowDisk.compileLibrary(Installation.checkout(), LIBRARY));
     }
 
     /** Returns the environment variables that put a process on a disk; none unless the library is built. */
     public static List<String> environment(final Path disk) {
-        return Files.exists(LIBRARY) ? List.of("LD_PRELOAD=" + LIBRARY, "SYNC_DELAY=" + file(disk)) : List.of();
+        return Files.exists(LIBRARY) ? of(disk).environment(LIBRARY) : List.of();
     }
 
     /** Sets how long each sync takes, including those in progress. */
     public static void set(final Path disk, final Duration delay) {
-        Shell.run("truncate", "--size=" + delay.toMillis(), file(disk).toString());
+        of(disk).set(delay);
     }
 
-    private static Path file(final Path disk) {
-        return Path.of(disk + ".sync-delay");
+    private static SlowDisk of(final Path disk) {
+        return new SlowDisk(Path.of(disk + ".sync-delay"));
     }
 }

@@ -2,10 +2,15 @@ package io.fencegate.benchmarks.peers.etcd;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.KV;
 import io.etcd.jetcd.Lease;
 import io.etcd.jetcd.Lock;
 import io.etcd.jetcd.lease.LeaseKeepAliveResponse;
 import io.etcd.jetcd.lock.LockResponse;
+import io.etcd.jetcd.op.Cmp;
+import io.etcd.jetcd.op.CmpTarget;
+import io.etcd.jetcd.op.Op;
+import io.etcd.jetcd.options.PutOption;
 import io.etcd.jetcd.support.CloseableClient;
 import io.fencegate.benchmarks.peers.load.PeerLock;
 import io.grpc.stub.StreamObserver;
@@ -25,15 +30,15 @@ final class EtcdLock implements PeerLock {
     private final Lease leases;
     private final ByteSequence name;
     private final long lease;
-    private final CloseableClient alive;
+    private final KV kv;
     private ByteSequence key;
 
-    EtcdLock(final Client client, final ByteSequence name) throws Exception {
+    EtcdLock(final Client client, final Session session, final ByteSequence name) {
         locks = client.getLockClient();
         leases = client.getLeaseClient();
         this.name = name;
-        lease = EtcdPeer.await(leases.grant(TTL_S)).getID();
-        alive = leases.keepAlive(lease, new Unheard());
+        lease = session.lease;
+        kv = client.getKVClient();
     }
 
     @Override
@@ -58,6 +63,14 @@ final class EtcdLock implements PeerLock {
         return granted.getHeader().getRevision();
     }
 
+    /** One transaction checks that the holder's key still exists, and stores the value. */
+    @Override
+    public boolean write(final byte[] payload) throws Exception {
+        final Cmp isHolder = new Cmp(key, Cmp.Op.GREATER, CmpTarget.version(0));
+        final Op store = Op.put(name, ByteSequence.from(payload), PutOption.DEFAULT);
+        return EtcdPeer.await(kv.txn().If(isHolder).Then(store).commit()).isSucceeded();
+    }
+
     @Override
     public void release() throws Exception {
         EtcdPeer.await(locks.unlock(key));
@@ -65,8 +78,20 @@ final class EtcdLock implements PeerLock {
 
     @Override
     public void close() {
-        alive.close();
-        leases.revoke(lease);
+        // What is held goes with the session.
+    }
+
+    /** The lease that a client's locks share. */
+    record Session(Lease leases, long lease, CloseableClient alive) {
+        static Session open(final Lease leases) throws Exception {
+            final long lease = EtcdPeer.await(leases.grant(TTL_S)).getID();
+            return new Session(leases, lease, leases.keepAlive(lease, new Unheard()));
+        }
+
+        void close() {
+            alive.close();
+            leases.revoke(lease);
+        }
     }
 
     /** That the lease lives on is nothing to act on. */
@@ -83,7 +108,7 @@ final class EtcdLock implements PeerLock {
 
         @Override
         public void onCompleted() {
-            // The lock was closed.
+            // The session was closed.
         }
     }
 }

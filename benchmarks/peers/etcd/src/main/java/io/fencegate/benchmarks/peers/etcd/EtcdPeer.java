@@ -2,6 +2,7 @@ package io.fencegate.benchmarks.peers.etcd;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.KV;
 import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.kv.TxnResponse;
@@ -17,10 +18,12 @@ import io.fencegate.benchmarks.peers.load.PeerClient;
 import io.fencegate.benchmarks.peers.load.PeerLoad;
 import io.fencegate.benchmarks.peers.load.PeerLock;
 import io.fencegate.benchmarks.peers.load.Pipeline;
+import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 
 /**
  * etcd: a transaction compares the fence, a key of its own beside the value, with the writer's token, and puts the value
@@ -33,46 +36,70 @@ public final class EtcdPeer implements Peer {
     private static final long LEADER_PAUSE_MS = 100;
     private static final int DIGITS = 19;
 
-    private final String endpoint;
+    /** Null without TLS. */
+    private final File certificate;
 
-    private EtcdPeer(final String ports) throws Exception {
+    private final String endpoint;
+    private Client shared;
+
+    private EtcdPeer(final String ports, final File certificate) throws Exception {
+        this.certificate = certificate;
         endpoint = leaderOf(ports.split(","));
     }
 
     /**
      * Serves as the load of an etcd.
      *
-     * @param args the members' client ports on this machine, separated by commas
+     * @param args the members' client ports on this machine, separated by commas; then, for TLS, their certificate
      * @throws Exception if it fails
      */
     public static void main(final String[] args) throws Exception {
-        PeerLoad.serveProcess(new EtcdPeer(args[0]));
+        PeerLoad.serveProcess(new EtcdPeer(args[0], args.length > 1 ? new File(args[1]) : null));
         // Threads of the library's may live on.
         System.exit(0);
     }
 
     @Override
     public String version() throws Exception {
-        try (Client client = Client.builder().endpoints(endpoint).build()) {
+        try (Client client = clientOf(endpoint)) {
             return await(client.getMaintenanceClient().statusMember(endpoint)).getVersion();
         }
     }
 
     @Override
-    public PeerClient connect() {
-        return new Connection(Client.builder().endpoints(endpoint).build());
+    public PeerClient connect() throws SSLException {
+        return new Connection(clientOf(endpoint));
+    }
+
+    @Override
+    public PeerClient connectShared() throws SSLException {
+        if (shared == null) {
+            shared = clientOf(endpoint);
+        }
+        return new Connection(shared);
+    }
+
+    private Client clientOf(final String member) throws SSLException {
+        final ClientBuilder builder = Client.builder().endpoints(member);
+        if (certificate != null) {
+            builder.authority("localhost").sslContext(tls -> tls.trustManager(certificate));
+        }
+        return builder.build();
     }
 
     @Override
     public void close() {
-        // Each connection is closed by its client.
+        if (shared != null) {
+            shared.close();
+        }
     }
 
     /** Clients connect to the leader, which saves them a hop. */
-    private static String leaderOf(final String[] ports) throws Exception {
+    private String leaderOf(final String[] ports) throws Exception {
+        final String scheme = certificate == null ? "http" : "https";
         for (int attempt = 0; attempt < LEADER_ATTEMPTS; attempt++) {
-            final String member = "http://127.0.0.1:" + ports[attempt % ports.length];
-            try (Client client = Client.builder().endpoints(member).build()) {
+            final String member = scheme + "://127.0.0.1:" + ports[attempt % ports.length];
+            try (Client client = clientOf(member)) {
                 final StatusResponse status =
                         await(client.getMaintenanceClient().statusMember(member));
                 if (status.getLeader() == status.getHeader().getMemberId()) {
@@ -92,9 +119,10 @@ public final class EtcdPeer implements Peer {
         return ByteSequence.from(text, StandardCharsets.UTF_8);
     }
 
-    private static final class Connection implements PeerClient {
+    private final class Connection implements PeerClient {
         private final Client client;
         private final KV kv;
+        private EtcdLock.Session session;
 
         Connection(final Client client) {
             this.client = client;
@@ -128,12 +156,20 @@ public final class EtcdPeer implements Peer {
 
         @Override
         public PeerLock lock(final String name) throws Exception {
-            return new EtcdLock(client, bytes(name));
+            if (session == null) {
+                session = EtcdLock.Session.open(client.getLeaseClient());
+            }
+            return new EtcdLock(client, session, bytes(name));
         }
 
         @Override
         public void close() {
-            client.close();
+            if (session != null) {
+                session.close();
+            }
+            if (client != shared) {
+                client.close();
+            }
         }
     }
 

@@ -41,11 +41,7 @@ public final class ZooKeeperFleet implements FleetClient {
     public static void main(final String[] args) throws IOException {
         // Dozens of lines for each connection would slow the clients down.
         Logger.getLogger("").setLevel(Level.SEVERE);
-        System.setProperty("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
-        System.setProperty("zookeeper.client.secure", "true");
-        System.setProperty("zookeeper.sasl.client", "false");
-        System.setProperty("zookeeper.ssl.trustStore.location", args[1]);
-        System.setProperty("zookeeper.ssl.trustStore.type", "PEM");
+        ZooKeeperPeer.useTls(args[1]);
         FleetLoad.serveProcess(name -> new ZooKeeperFleet(args[0], name), new ClientErrors());
     }
 

@@ -9,6 +9,9 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** One member of a ZooKeeper ensemble on the loopback interface. By default it syncs its log before it acknowledges. */
 public final class ZooKeeperMember {
+    /** From a member's first port to its port for TLS. */
+    static final int TLS_OFFSET = 3;
+
     private ZooKeeperMember() {}
 
     /**
@@ -37,7 +40,7 @@ public final class ZooKeeperMember {
                 "maxClientCnxns=0"));
         if (args.length > 3) {
             lines.addAll(List.of(
-                    "secureClientPort=" + (Integer.parseInt(ports[member]) + 3),
+                    "secureClientPort=" + (Integer.parseInt(ports[member]) + TLS_OFFSET),
                     "secureClientPortAddress=127.0.0.1",
                     "serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory",
                     "ssl.keyStore.location=" + args[3],

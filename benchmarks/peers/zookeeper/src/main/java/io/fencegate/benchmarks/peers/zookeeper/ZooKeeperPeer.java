@@ -30,11 +30,23 @@ public final class ZooKeeperPeer implements Peer {
     private static final int FOUR_LETTERS_MS = 5_000;
 
     private final int port;
+    private final int sessionPort;
+    private CuratorFramework shared;
 
-    private ZooKeeperPeer(final String ports) throws Exception {
+    private ZooKeeperPeer(final String ports, final boolean isTls) throws Exception {
         final int[] members =
                 Arrays.stream(ports.split(",")).mapToInt(Integer::parseInt).toArray();
         port = members.length == 1 ? members[0] : leaderOf(members);
+        sessionPort = isTls ? port + ZooKeeperMember.TLS_OFFSET : port;
+    }
+
+    /** Makes all sessions of this process use TLS, and trust the certificate in a PEM file. */
+    static void useTls(final String certificate) {
+        System.setProperty("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
+        System.setProperty("zookeeper.client.secure", "true");
+        System.setProperty("zookeeper.sasl.client", "false");
+        System.setProperty("zookeeper.ssl.trustStore.location", certificate);
+        System.setProperty("zookeeper.ssl.trustStore.type", "PEM");
     }
 
     /** Clients connect to the leader, which saves them a hop. */
@@ -56,11 +68,15 @@ public final class ZooKeeperPeer implements Peer {
     /**
      * Serves as the load of a ZooKeeper.
      *
-     * @param args the members' client ports on this machine, separated by commas
+     * @param args the members' client ports on this machine, separated by commas; then, for TLS, their certificate
      * @throws Exception if it fails
      */
     public static void main(final String[] args) throws Exception {
-        PeerLoad.serveProcess(new ZooKeeperPeer(args[0]));
+        final boolean isTls = args.length > 1;
+        if (isTls) {
+            useTls(args[1]);
+        }
+        PeerLoad.serveProcess(new ZooKeeperPeer(args[0], isTls));
         // Threads of the library's may live on.
         System.exit(0);
     }
@@ -74,23 +90,42 @@ public final class ZooKeeperPeer implements Peer {
 
     @Override
     public PeerClient connect() throws Exception {
+        return new Client(openSession(), false);
+    }
+
+    @Override
+    public PeerClient connectShared() throws Exception {
+        if (shared == null) {
+            shared = openSession();
+        }
+        return new Client(shared, true);
+    }
+
+    private CuratorFramework openSession() throws InterruptedException {
         // Nothing is tried again: a lost answer is no figure.
-        final CuratorFramework curator =
-                CuratorFrameworkFactory.newClient("127.0.0.1:" + port, SESSION_MS, CONNECT_MS, new RetryNTimes(0, 1));
+        final CuratorFramework curator = CuratorFrameworkFactory.builder()
+                .connectString("127.0.0.1:" + sessionPort)
+                .sessionTimeoutMs(SESSION_MS)
+                .connectionTimeoutMs(CONNECT_MS)
+                .retryPolicy(new RetryNTimes(0, 1))
+                .ensembleTracker(false)
+                .build();
         curator.start();
         if (!curator.blockUntilConnected(CONNECT_MS, TimeUnit.MILLISECONDS)) {
             curator.close();
-            throw new IllegalStateException("no connection: port=" + port);
+            throw new IllegalStateException("no connection: port=" + sessionPort);
         }
-        return new Client(curator);
+        return curator;
     }
 
     @Override
     public void close() {
-        // Each connection is closed by its client.
+        if (shared != null) {
+            shared.close();
+        }
     }
 
-    private record Client(CuratorFramework curator) implements PeerClient {
+    private record Client(CuratorFramework curator, boolean isShared) implements PeerClient {
         @Override
         public FencedWrites open(final String resource, final long token) throws Exception {
             final String value = "/" + resource;
@@ -142,7 +177,9 @@ public final class ZooKeeperPeer implements Peer {
 
         @Override
         public void close() {
-            curator.close();
+            if (!isShared) {
+                curator.close();
+            }
         }
     }
 }

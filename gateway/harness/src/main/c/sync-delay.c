@@ -14,8 +14,9 @@ static long delay_ms(void) {
 
 /* The delay is read at each step, so that a sync that hangs ends with the fault. */
 static void await_disk(void) {
-    for (long waited_ms = 0; waited_ms < delay_ms(); waited_ms += STEP_MS) {
-        usleep(STEP_MS * 1000);
+    long left_ms;
+    for (long waited_ms = 0; (left_ms = delay_ms() - waited_ms) > 0; waited_ms += STEP_MS) {
+        usleep((left_ms < STEP_MS ? left_ms : STEP_MS) * 1000);
     }
 }
 
