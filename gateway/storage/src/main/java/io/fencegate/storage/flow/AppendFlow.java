@@ -17,7 +17,7 @@ import io.fencegate.storage.session.Session;
  * accepted. The verdict is that of the last part: the fence is checked and all records are appended in one step, so no
  * other request comes between them.
  *
- * <p>Event loop only. Allocates only when a staging buffer is first used.
+ * <p>Event loop only. Allocates only when a staging buffer is first used, or the queue for them grows.
  */
 final class AppendFlow {
     private final StagingPool pool = new StagingPool();

@@ -9,10 +9,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Collects the parts of one batch until the last has arrived. Event loop only; allocates when it is first used. */
 final class StagingBuffer {
     /** Another session may take the buffer once no part has arrived for this long. */
-    static final long PAUSE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    static final long PAUSE_MAX_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Another session may take the buffer this long after the first part, even if parts still trickle in. */
-    static final long HOLD_MAX_NS = TimeUnit.SECONDS.toNanos(5);
+    /** Each byte extends the hold by this long, so a sender of 8 KiB a second keeps its buffer, and a trickle does not. */
+    static final long HOLD_PER_BYTE_NS = TimeUnit.SECONDS.toNanos(1) / (8 * 1024);
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
     private final AppendRecords records = new AppendRecords();
@@ -30,7 +30,7 @@ final class StagingBuffer {
     }
 
     boolean isOverdue(final long nowNs) {
-        return nowNs - usedNs > PAUSE_MAX_NS || nowNs - takenNs > HOLD_MAX_NS;
+        return nowNs - usedNs > PAUSE_MAX_NS || nowNs - takenNs > PAUSE_MAX_NS + length * HOLD_PER_BYTE_NS;
     }
 
     /** Gives the buffer to a session. A previous holder loses its parts. */

@@ -23,7 +23,9 @@ import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -39,7 +41,7 @@ class AppendAndTrimTest {
 
     private final List<String> effects = new ArrayList<>();
     private final MemoryRecorder recorder = new MemoryRecorder(effects);
-    private final OffHeapFenceTable fences = new OffHeapFenceTable(16, 1024, PAYLOAD_LENGTH_MAX, 1);
+    private final OffHeapFenceTable fences = new OffHeapFenceTable(64, 4096, PAYLOAD_LENGTH_MAX, 1);
     private final ListTally counters = new ListTally();
     private final ServingRules rules = new ServingRules(
             new RulesContext(fences, Sealer.none(), recorder, recorder, true),
@@ -254,7 +256,7 @@ class AppendAndTrimTest {
     @Test
     void aClientThatTricklesItsPartsLosesItsBufferTooAndOneThatEndsFreesIt() {
         final List<Session> slow = fillPool();
-        rules.onTurn(StagingBuffer.HOLD_MAX_NS, 0);
+        rules.onTurn(StagingBuffer.PAUSE_MAX_NS, 0);
         IntStream.range(0, slow.size()).forEach(i -> send(slow.get(i), batch(i + 1, 1, ANY, 3, 3), 1, "y"));
         final AppendRequest first = part(batch(0, 1, ANY, 2, 2), 0, "a");
         assertFalse(rules.requests().onAppend(alice, first));
@@ -264,8 +266,42 @@ class AppendAndTrimTest {
         final Session bob = opened("stock", T1);
         final AppendRequest ofBob = part(batch(fences.size() - 1, 1, ANY, 2, 2), 0, "a");
         assertFalse(rules.requests().onAppend(bob, ofBob));
-        rules.onTurn(StagingBuffer.HOLD_MAX_NS + 1, 0);
+        rules.onTurn(2 * StagingBuffer.PAUSE_MAX_NS, 0);
         assertTrue(rules.requests().onAppend(bob, ofBob));
+    }
+
+    @Test
+    void slowSendersThatMakeProgressKeepTheirBuffers() {
+        final List<Session> slow = fillPool();
+        final String[] records = Collections.nCopies(200, "12345678").toArray(String[]::new);
+        final int count = 5 * records.length;
+        for (int index = 0; index < count; index += records.length) {
+            // After a pause, each sends 12.5 KiB a second.
+            rules.onTurn(index == 0 ? 0 : TimeUnit.MILLISECONDS.toNanos(4_750 + 250L * index / records.length), 0);
+            assertFalse(index > 0 && rules.requests().onAppend(alice, part(batch(0, 1, ANY, 2, 2), 0, "a")));
+            for (int i = 0; i < slow.size(); i++) {
+                send(slow.get(i), batch(i + 1, 1, ANY, count, 8 * count), index, records);
+            }
+        }
+        assertEquals(Collections.nCopies(slow.size(), Verdict.ACCEPTED), counters.verdicts);
+    }
+
+    @Test
+    void aFreeBufferGoesToTheLongestWaiterThatStillWantsIt() {
+        final Session busy = fillPool().get(0);
+        final Session bob = opened("stock", T1);
+        final BatchHeader batch = batch(0, 1, ANY, 2, 2);
+        assertFalse(rules.requests().onAppend(alice, part(batch, 0, "a")));
+        assertFalse(rules.requests().onAppend(bob, part(batch(fences.size() - 1, 1, ANY, 2, 2), 0, "a")));
+
+        send(busy, batch(1, 1, ANY, 3, 3), 1, "y", "z");
+        final AppendRequest next = part(batch(1, 4, ANY, 2, 2), 0, "x");
+        assertFalse(rules.requests().onAppend(busy, next));
+        send(alice, batch, 0, "a");
+        send(alice, batch, 1, "b");
+        assertFalse(rules.requests().onAppend(busy, next));
+        rules.onTurn(StagingPool.ABSENCE_MAX_NS + 1, 0);
+        assertTrue(rules.requests().onAppend(busy, next));
     }
 
     @Test
@@ -375,7 +411,7 @@ class AppendAndTrimTest {
     }
 
     private static AppendRequest part(final BatchHeader batch, final int index, final String... payloads) {
-        final UnsafeBuffer records = new UnsafeBuffer(new byte[128]);
+        final UnsafeBuffer records = new UnsafeBuffer(new byte[4096]);
         int length = 0;
         for (final String payload : payloads) {
             length = AppendRecords.put(records, length, crc(payload), text(payload), 0, payload.length());
