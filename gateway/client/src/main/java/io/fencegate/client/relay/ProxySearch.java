@@ -6,18 +6,21 @@ import io.fencegate.core.login.LoginRefusal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
 import java.security.cert.CertificateException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
@@ -34,6 +37,9 @@ final class ProxySearch {
     private static final SearchThreads THREADS =
             new SearchThreads(8 * Runtime.getRuntime().availableProcessors(), TimeUnit.MILLISECONDS.toNanos(100));
 
+    /** A proxy whose name takes longer to resolve is tried after the others. */
+    private static final long LOOKUP_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final Set<String> problems = new LinkedHashSet<>();
     private final FutureTask<Void> task = new FutureTask<>(this::run, null);
     private final CountDownLatch done = new CountDownLatch(1);
@@ -44,6 +50,7 @@ final class ProxySearch {
     private final long loadDelayNs;
     private final SocketWait sleeper;
 
+    private NameLookups names = NameLookups.SYSTEM;
     private int index;
     private SSLContext tls;
     private byte[] secret;
@@ -80,6 +87,12 @@ final class ProxySearch {
         this.index = first;
         this.expected = expected;
         this.timeoutNs = timeoutNs;
+    }
+
+    /** Replaces the name service of a search that has not started. */
+    ProxySearch resolveWith(final NameLookups lookups) {
+        names = lookups;
+        return this;
     }
 
     /** Starts the search, after those whose clients need a connection before {@code dueNs}. */
@@ -173,29 +186,32 @@ final class ProxySearch {
         tls = addresses.hasTls() ? TlsContexts.of(addresses) : null;
         secret = login.secrets().next();
         final int count = addresses.proxies().size();
-        for (int tried = 0; tried < count && !task.isCancelled() && !tryProxy(tried == count - 1); tried++) {
-            index = (index + 1) % count;
+        final Queue<Candidate> untried = new ArrayDeque<>();
+        for (int i = 0; i < count; i++) {
+            untried.add(new Candidate((index + i) % count));
+        }
+        while (!untried.isEmpty() && !isSatisfied && !task.isCancelled()) {
+            final Candidate next = untried.remove();
+            index = next.position;
+            onProgress();
+            hasUntried = !untried.isEmpty();
+            final List<InetAddress> hosts = next.awaitHosts();
+            if (hosts == null) {
+                untried.add(next);
+            } else {
+                tryProxy(new ArrayList<>(hosts), untried.isEmpty());
+            }
         }
     }
 
-    private boolean tryProxy(final boolean isLast) {
-        onProgress();
-        hasUntried = !isLast;
-        final InetSocketAddress proxy = addresses.proxies().get(index);
-        try {
-            final List<InetAddress> hosts =
-                    new ArrayList<>(Arrays.asList(InetAddress.getAllByName(proxy.getHostString())));
-            // Spreads clients over the addresses of one name, and keeps a silent one from always being first.
-            Collections.shuffle(hosts);
-            for (int i = 0; i < hosts.size() && !isSatisfied && !task.isCancelled(); i++) {
-                onProgress();
-                hasUntried = !isLast || i < hosts.size() - 1;
-                tryHost(proxy, hosts.get(i));
-            }
-        } catch (final UnknownHostException unknown) {
-            onProblem("the host name does not resolve", true);
+    private void tryProxy(final List<InetAddress> hosts, final boolean isLast) {
+        // Spreads clients over the addresses of one name, and keeps a silent one from always being first.
+        Collections.shuffle(hosts);
+        for (int i = 0; i < hosts.size() && !isSatisfied && !task.isCancelled(); i++) {
+            onProgress();
+            hasUntried = !isLast || i < hosts.size() - 1;
+            tryHost(addresses.proxies().get(index), hosts.get(i));
         }
-        return isSatisfied;
     }
 
     private void tryHost(final InetSocketAddress proxy, final InetAddress host) {
@@ -258,5 +274,35 @@ final class ProxySearch {
         problems.add(addresses.name(index) + ": " + problem);
         mayPass |= isTransient;
         areAllDifferent = false;
+    }
+
+    /** A proxy that has not been tried yet. */
+    private final class Candidate {
+        private final int position;
+        private Future<InetAddress[]> lookup;
+        private long deadlineNs;
+
+        Candidate(final int position) {
+            this.position = position;
+        }
+
+        /** Waits briefly for its addresses. Returns none if the lookup has failed, and null if it needs more time. */
+        List<InetAddress> awaitHosts() {
+            if (lookup == null) {
+                lookup = names.start(addresses.proxies().get(position).getHostString());
+                deadlineNs = System.nanoTime() + timeoutNs;
+            }
+            try {
+                return List.of(lookup.get(LOOKUP_WAIT_NS, TimeUnit.NANOSECONDS));
+            } catch (final ExecutionException unknown) {
+                onProblem("the host name does not resolve", true);
+            } catch (final TimeoutException | InterruptedException unfinished) {
+                if (System.nanoTime() - deadlineNs < 0) {
+                    return null;
+                }
+                onProblem("the host name does not resolve in time", true);
+            }
+            return List.of();
+        }
     }
 }
