@@ -3,9 +3,8 @@ package io.fencegate.client.connection.engine;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Iterator;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -17,7 +16,7 @@ import java.util.function.ToLongFunction;
  * @param <T> the response
  */
 final class QueryQueue<T> implements Task {
-    private final Deque<Query> queries = new ArrayDeque<>();
+    private final List<Query> queries = new ArrayList<>();
     private final ClientLoop loop;
     private final String server;
     private final int window;
@@ -59,9 +58,9 @@ final class QueryQueue<T> implements Task {
         }
         final int sizeBefore = queries.size();
         int running = 0;
-        for (final Iterator<Query> oldest = queries.iterator(); oldest.hasNext() && running < window; ) {
-            if (oldest.next().tryComplete(nowNs)) {
-                oldest.remove();
+        while (running < Math.min(queries.size(), window)) {
+            if (queries.get(running).tryComplete(nowNs)) {
+                queries.remove(running);
             } else {
                 running++;
             }
