@@ -33,6 +33,7 @@ import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
+import io.fencegate.client.session.LinkDelay;
 import io.fencegate.client.session.lease.HeldLease;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.client.unload.RecordMethodCache;
@@ -667,6 +668,15 @@ public final class FencegateClient implements AutoCloseable {
     public FetchLinks fetchLinks() {
         checkGateway();
         return fetches;
+    }
+
+    /**
+     * Internal: returns the measured delay of a direct connection.
+     *
+     * @return the delay, which stays 0 over IPC and through a proxy
+     */
+    public LinkDelay directDelay() {
+        return link.delay();
     }
 
     private void checkGateway() {

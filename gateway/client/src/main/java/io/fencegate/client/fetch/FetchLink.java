@@ -138,7 +138,10 @@ public final class FetchLink implements AutoCloseable {
         if (connection == null) {
             return requests.isEmpty() ? 0 : reconnect();
         }
-        final int workCount = send() + connection.poll();
+        final int sent = send();
+        final int fragments = connection.poll();
+        // On a slow link, one response can take longer than an attempt.
+        isTimeoutStale |= isEstablished && fragments > 0;
         nowNs = clock.advance(System.nanoTime());
         if (!delayed.isEmpty() && nowNs - delayedNs >= RETRY_DELAY_NS) {
             delayedNs = nowNs;
@@ -152,7 +155,7 @@ public final class FetchLink implements AutoCloseable {
         } else if (finder != null) {
             watchOtherMembers();
         }
-        return workCount;
+        return sent + fragments;
     }
 
     private void superviseConnection() {

@@ -41,6 +41,11 @@ public final class GatewayConnection implements SessionChannel, AutoCloseable {
     private ExclusivePublication requests;
     private RequestStream published;
     private ResponseSignal signal;
+
+    /** Null until the first duty cycle of a session whose link is measured. */
+    private UdpProgress progress;
+
+    private long fragmentCount;
     private boolean hadImage;
     private boolean isWatched;
     private boolean isClosed;
@@ -150,12 +155,35 @@ public final class GatewayConnection implements SessionChannel, AutoCloseable {
             driver.poll();
         }
         final int fragments = responses.poll(assembler, limit);
+        fragmentCount += fragments;
         hadImage |= fragments > 0;
         if (fragments > 0 && !isWatched && !gateway.isIpc() && responses.imageCount() > 0) {
             isWatched = true;
             driver.watch(responses.imageAtIndex(0).sessionId());
         }
         return fragments;
+    }
+
+    @Override
+    public void onDutyCycle(final long nowNs, final boolean isWaiting, final long responseCount) {
+        if (gateway.delay() == null || requests.isClosed()) {
+            return;
+        }
+        if (progress == null) {
+            progress = new UdpProgress(gateway.delay(), aeron.countersReader(), requestsId, nowNs);
+        }
+        progress.timeRoundTrip(nowNs, isWaiting, responseCount);
+        progress.checkTransfer(nowNs, fragmentCount);
+    }
+
+    @Override
+    public long progressNs(final long sinceNs) {
+        return progress == null ? sinceNs : progress.progressNs(sinceNs);
+    }
+
+    @Override
+    public long linkDelayNs() {
+        return gateway.linkDelayNs();
     }
 
     /** Returns the publication for requests, or null until it is added. */

@@ -5,6 +5,7 @@ import io.aeron.CommonContext;
 import io.aeron.driver.Configuration;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.relay.RelayLink;
+import io.fencegate.client.session.LinkDelay;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.LoginPlace;
@@ -50,6 +51,9 @@ public final class GatewayPlace {
     /** Null unless the gateway is reached through a proxy. */
     private final Relayed relayed;
 
+    /** Null unless the gateway is reached over UDP by a client that measures its link. */
+    private final LinkDelay delay;
+
     /** A gateway as a proxy's client addresses it. */
     record Relayed(RelayLink link, int partition, int member) {}
 
@@ -71,6 +75,24 @@ public final class GatewayPlace {
         this.login = login;
         this.relayed = relayed;
         isIpc = responseChannel.startsWith(CommonContext.IPC_CHANNEL);
+        delay = null;
+    }
+
+    private GatewayPlace(final GatewayPlace address, final LinkDelay delay) {
+        this.delay = delay;
+        members =
+                address.members.stream().map(member -> member.measuredBy(delay)).toList();
+        isMember = address.isMember;
+        channel = address.channel;
+        responseChannel = address.responseChannel;
+        login = address.login;
+        relayed = address.relayed;
+        isIpc = address.isIpc;
+    }
+
+    /** Returns this direct address for one client, whose sessions measure the link's delay and allow for it. */
+    public GatewayPlace measuredBy(final LinkDelay shared) {
+        return isIpc ? this : new GatewayPlace(this, shared);
     }
 
     /** Returns the address of a partition's gateway through a link that has connected. */
@@ -195,6 +217,10 @@ public final class GatewayPlace {
         return relayed;
     }
 
+    LinkDelay delay() {
+        return delay;
+    }
+
     boolean isMember() {
         return isMember;
     }
@@ -236,13 +262,19 @@ public final class GatewayPlace {
         return relayed == null ? 0 : relayed.link().loadDelayNs();
     }
 
-    /** Returns {@link RelayLink#linkDelayNs()}, or 0 without a proxy. */
+    /** Returns how long the network may delay a response. */
     public long linkDelayNs() {
+        if (delay != null) {
+            return delay.delayNs();
+        }
         return relayed == null ? 0 : relayed.link().linkDelayNs();
     }
 
-    /** Returns how much longer a session may take to start, because of a proxy's load or distance. */
+    /** Returns how much longer a session may take to start, because of the distance or a proxy's load. */
     public long startDelayNs() {
+        if (delay != null) {
+            return delay.exchangeDelayNs();
+        }
         return relayed == null ? 0 : Math.max(loadDelayNs(), relayed.link().exchangeDelayNs());
     }
 

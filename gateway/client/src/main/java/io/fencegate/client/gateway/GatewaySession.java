@@ -129,6 +129,8 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         if (state == GatewaySessionState.LOST || publisher == null && !isAdded()) {
             return 0;
         }
+        final int welcomes = identity == null ? 0 : 1;
+        connection.onDutyCycle(realNs, isWaiting() || state == GatewaySessionState.GREETING, welcomes + responses);
         final int workCount = sendDelayedWrites() + connection.poll() + sendReads();
         if (state == GatewaySessionState.CONNECTING && connection.canSend()) {
             return workCount + sendHello();

@@ -99,6 +99,7 @@ public final class LeaderFinder implements AutoCloseable {
         }
         final int current = isConnected ? leader : LeaderSearch.NONE;
         if (gateway.relayed() == null) {
+            search.slowDown(0, gateway.startDelayNs());
             search.work(nowNs, current, isUrgent);
         } else {
             searchThrough(gateway.relayed().link(), nowNs, current, isUrgent);

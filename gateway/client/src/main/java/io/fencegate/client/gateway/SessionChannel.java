@@ -62,12 +62,15 @@ public interface SessionChannel extends AutoCloseable {
         return TimeUnit.SECONDS.toNanos(1);
     }
 
-    /** Returns when a proxy last passed on a response or took a part of the requests, but no time before {@code sinceNs}. */
+    /** Lets the connection time its link. {@code responses} counts those that the session has waited for. */
+    default void onDutyCycle(final long nowNs, final boolean isWaiting, final long responses) {}
+
+    /** Returns when the peer last sent a response or took a part of the requests, but no time before {@code sinceNs}. */
     default long progressNs(final long sinceNs) {
         return sinceNs;
     }
 
-    /** Returns how long the network to a proxy may delay a response. */
+    /** Returns how long the network may delay a response. */
     default long linkDelayNs() {
         return 0;
     }

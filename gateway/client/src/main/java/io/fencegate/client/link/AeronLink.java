@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.CncFileDescriptor;
 import io.aeron.exceptions.AeronException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.session.LinkDelay;
 import io.fencegate.transport.clock.DriverClock;
 import java.nio.file.AccessMode;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
     private static final long PROBE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long HEARTBEAT_STALE_MS = TimeUnit.SECONDS.toMillis(3);
 
+    private final LinkDelay delay = new LinkDelay();
     private final String aeronDirectoryName;
     private final long driverTimeoutMs;
     private final ClientThread thread;
@@ -235,6 +237,11 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
     /** Returns whether there is an Aeron client, even if its driver has died. */
     public boolean isConnected() {
         return aeron != null;
+    }
+
+    /** Returns the delay of the network to the nearest server, which all of the client's UDP sessions measure. */
+    public LinkDelay delay() {
+        return delay;
     }
 
     /** Returns the last error, or null. */

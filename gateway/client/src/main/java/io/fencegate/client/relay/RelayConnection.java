@@ -2,6 +2,7 @@ package io.fencegate.client.relay;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.fencegate.client.session.LinkDelay;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.SelectableChannel;

@@ -6,6 +6,7 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.session.Backoff;
+import io.fencegate.client.session.LinkDelay;
 import io.fencegate.client.session.PatientClock;
 import io.fencegate.core.login.LoginPlace;
 import io.fencegate.core.login.LoginRefusal;
@@ -235,7 +236,7 @@ public final class RelayLink implements AutoCloseable {
 
     /** Returns how long the network may delay a call that first has to start its sessions. Thread-safe. */
     public long exchangeDelayNs() {
-        return LinkDelay.EXCHANGE_ROUND_TRIPS * delay.delayNs();
+        return delay.exchangeDelayNs();
     }
 
     /** Returns whether the client has just moved to its preferred proxy, which clients do one by one. */

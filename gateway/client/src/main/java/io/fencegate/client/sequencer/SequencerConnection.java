@@ -10,6 +10,7 @@ import io.fencegate.client.link.ConductorIdleStrategy;
 import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.client.login.LoginSupplier;
 import io.fencegate.client.session.Backoff;
+import io.fencegate.client.session.LinkDelay;
 import io.fencegate.client.session.RetryTimer;
 import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.codecs.wire.KeepAliveEncoder;
@@ -44,6 +45,9 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     /** After this many failures over IPC, an attempt uses UDP. The first may only have been slow on a busy host. */
     private static final int IPC_ATTEMPTS_MAX = 2;
 
+    /** A step of the handshake may have to set up a stream in each direction before its request and response. */
+    private static final int STEP_ROUND_TRIPS = 4;
+
     /** What the handler receives for a probe's response. Every release takes it as a sign of life, and ignores it. */
     private static final DirectBuffer SIGN_OF_LIFE = encodeKeepAlive();
 
@@ -61,7 +65,14 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     private AeronCluster cluster;
     private DriverAccess driver;
     private Throwable lastError;
+    private LinkDelay delay = new LinkDelay();
     private long keptAliveNs;
+
+    /** When the connection attempt began, or last received a response. */
+    private long progressNs;
+
+    /** Whether the next response is the first of its session, and so ends a round trip from {@link #progressNs}. */
+    private boolean isSessionNew;
 
     /** When the leader is probed, if {@link #isAwaitingResponse} still holds. */
     private long probeNs;
@@ -71,6 +82,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     private int egressStreamId = AeronCluster.Configuration.egressStreamId();
     private int egressSessionId;
     private boolean isConnectTimerRunning;
+    private boolean hasReachedNode;
     private boolean isOfferLost;
     private boolean isIpc;
     private boolean hasResponse;
@@ -134,6 +146,11 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     /** Makes connection attempts prefer a route, which the caller closes after this connection. */
     void prefer(final IpcRoute route) {
         ipc = route;
+    }
+
+    /** Reports the round trips of each handshake to a delay that the client's other sessions share. */
+    void measure(final LinkDelay shared) {
+        delay = shared;
     }
 
     /** Receives responses and sends keep-alives, or connects. Takes the monotonic clock, and returns the work count. */
@@ -211,8 +228,12 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
                 ipc.wake();
             }
         }
+        if (connecting.state() != step) {
+            onStepEnded(step, nowNs);
+        }
         if (cluster != null) {
             connecting = null;
+            isSessionNew = true;
             if (!logins.acceptsServer()) {
                 throw new AuthenticationException("the sequencer's server signature is wrong or missing");
             }
@@ -224,11 +245,28 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
             newEpoch();
             return 1;
         }
-        if (connectTimer.isExpired(nowNs)) {
+        if (connectTimer.isExpired(nowNs) && nowNs - progressNs >= STEP_ROUND_TRIPS * delay.delayNs()) {
             lastError = new IllegalStateException("timed out connecting to the sequencer: step=" + connecting.state());
             drop(nowNs);
         }
         return 0;
+    }
+
+    /** After a redirect, the leader's publication may be connected already, which is no round trip. */
+    private void onStepEnded(final AeronCluster.AsyncConnect.State step, final long nowNs) {
+        if (step == AeronCluster.AsyncConnect.State.POLL_RESPONSE
+                || step == AeronCluster.AsyncConnect.State.AWAIT_PUBLICATION_CONNECTED && !hasReachedNode) {
+            hasReachedNode = true;
+            onRoundTrip(nowNs);
+        }
+    }
+
+    private void onRoundTrip(final long nowNs) {
+        if (!isIpc) {
+            delay.onRoundTrip(nowNs - progressNs);
+        }
+        // Deriving a login's key may have taken long since nowNs.
+        progressNs = System.nanoTime();
     }
 
     private int startConnect(final long nowNs) {
@@ -248,7 +286,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
                 .ownsAeronClient(false)
                 .credentialsSupplier(logins.next())
                 .errorHandler(this::onError)
-                .messageTimeoutNs(MESSAGE_TIMEOUT_NS)
+                .messageTimeoutNs(MESSAGE_TIMEOUT_NS + delay.exchangeDelayNs())
                 .newLeaderTimeoutNs(NEW_LEADER_TIMEOUT_NS)
                 .ingressChannel("aeron:udp?term-length=128k")
                 .ingressEndpoints(ingressEndpoints)
@@ -260,6 +298,8 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         driver = new DriverAccess(context.aeron().context().aeronDirectoryName());
         ConductorIdleStrategy.onAdding(context.aeron());
         connectStep = null;
+        hasReachedNode = false;
+        progressNs = nowNs;
         connecting = AeronCluster.asyncConnect(context);
         return 1;
     }
@@ -376,6 +416,10 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
                 final int offset,
                 final int length,
                 final Header header) {
+            if (isSessionNew) {
+                isSessionNew = false;
+                onRoundTrip(System.nanoTime());
+            }
             egressSessionId = header.sessionId();
             hasResponse = true;
             isAwaitingResponse = false;

@@ -87,6 +87,7 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
                 times.newRetryTimer(),
                 backoff,
                 new EgressAdapter(engine.session()));
+        cluster.measure(link.delay());
         this.connection = cluster;
         this.ipc = new IpcRoute(link, settings.ingressEndpoints());
         if (LOOPBACK_EGRESS.matcher(settings.egressChannel()).matches()) {
@@ -212,7 +213,7 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
 
     @Override
     public long linkDelayNs() {
-        return relay == null ? 0 : relay.linkDelayNs();
+        return relay == null ? link.delay().delayNs() : relay.linkDelayNs();
     }
 
     /** Returns why a machine's last operation failed, or null if it did not. */

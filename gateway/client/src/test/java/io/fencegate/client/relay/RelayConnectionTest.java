@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.session.LinkDelay;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.link.Libraries;
 import io.fencegate.client.sequencer.SequencerLink;
+import io.fencegate.client.session.LinkDelay;
 import io.fencegate.client.session.writer.WindowPool;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,6 +72,7 @@ public final class ClientLoop {
     private WindowPool windows;
     private FencegateClient client;
     private FencegateClient replacement;
+    private volatile LinkDelay directDelay = new LinkDelay();
     private volatile boolean isDamaged;
     private volatile boolean isReconnecting;
     private volatile boolean hasConnected;
@@ -285,9 +287,9 @@ public final class ClientLoop {
         return timeoutNs;
     }
 
-    /** Returns how long the network to a proxy may delay a call. */
+    /** Returns how long the network may delay a call. */
     long exchangeDelayNs() {
-        return relay == null ? 0 : relay.exchangeDelayNs();
+        return relay == null ? directDelay.exchangeDelayNs() : relay.exchangeDelayNs();
     }
 
     String noLeaderReport() {
@@ -458,6 +460,7 @@ public final class ClientLoop {
         if (relay != null) {
             relay.use(connected, source.relay());
         }
+        directDelay = connected.directDelay();
         client = connected;
         hasConnected |= !isReconnecting;
         started.complete(null);

@@ -1,4 +1,4 @@
-package io.fencegate.client.relay;
+package io.fencegate.client.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -56,13 +56,35 @@ class LinkDelayTest {
         assertEquals(ms(1_300), delay.delayNs());
     }
 
+    @Test
+    void aPauseDelaysACallOnceAndAQueueInEachRoundTrip() {
+        startTransfer();
+        delay.onReceived(1, ms(1_000));
+        assertEquals(ms(12 * 300 + 1_000), delay.exchangeDelayNs());
+        delay.onReceived(1, ms(1_250));
+        receiveEcho(1_500);
+        assertEquals(ms(12 * 800 + 1_000), delay.exchangeDelayNs());
+        delay.decay(ms(60_000));
+        assertEquals(ms(12 * 300), delay.exchangeDelayNs());
+    }
+
+    @Test
+    void aSlowServerDoesNotLengthenADirectLink() {
+        final LinkDelay direct = new LinkDelay();
+        direct.onRoundTrip(ms(5_000));
+        assertEquals(ms(1_000), direct.delayNs());
+        direct.onRoundTrip(ms(2));
+        direct.onRoundTrip(ms(900));
+        assertEquals(ms(2), direct.delayNs());
+    }
+
     private void startTransfer() {
         delay.onSent(LinkDelay.TRANSFER_LENGTH_MIN);
         assertTrue(delay.takeEcho(0, false));
     }
 
     private void receiveEcho(final long nowMs) {
-        delay.onReceived(RelayProtocol.HEADER_LENGTH, ms(nowMs));
+        delay.onReceived(1, ms(nowMs));
         delay.onEcho(ms(nowMs));
     }
 
