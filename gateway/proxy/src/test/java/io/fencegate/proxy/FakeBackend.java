@@ -43,6 +43,9 @@ final class FakeBackend implements Backend {
     volatile boolean isClosed;
     volatile Runnable onCallerClosed = () -> {};
 
+    /** Runs at the end of a duty cycle with housekeeping, after its replies were written. */
+    volatile Runnable onHousekeeping = () -> {};
+
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
     /** A call that has no result yet. */
@@ -117,6 +120,7 @@ final class FakeBackend implements Backend {
 
     @Override
     public String unreachableServer() {
+        onHousekeeping.run();
         return unreachableServer;
     }
 

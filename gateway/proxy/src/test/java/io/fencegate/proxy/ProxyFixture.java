@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
@@ -72,6 +73,17 @@ abstract class ProxyFixture {
         backend.awaitDutyCycle();
         skippedNs.addAndGet(time.toNanos());
         backend.awaitDutyCycle();
+    }
+
+    /** Runs a task on the event loop, and then holds the loop at the end of that duty cycle until it is resumed. */
+    void runAndPause(final Runnable task, final CompletableFuture<Void> resumed) {
+        backend.runOnLoop(() -> {
+            skippedNs.addAndGet(Duration.ofSeconds(1).toNanos());
+            backend.runOnLoop(() -> {
+                task.run();
+                backend.onHousekeeping = resumed::join;
+            });
+        });
     }
 
     void awaitCounter(final ProxyCounter counter, final long value) {

@@ -84,6 +84,8 @@ final class RawClient implements AutoCloseable {
     /** Closes with a TCP reset, after which the proxy's writes fail. */
     void reset() {
         try (socket) {
+            // With a timeout, closing a TLS socket waits that long for input.
+            socket.setSoTimeout(0);
             socket.setSoLinger(true, 0);
         } catch (final IOException failure) {
             throw new UncheckedIOException(failure);

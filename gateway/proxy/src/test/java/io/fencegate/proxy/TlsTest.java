@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSession;
@@ -63,17 +64,21 @@ class TlsTest extends ProxyFixture {
         client.expectEnd();
     }
 
-    /** With BoringSSL, Netty may complete the first write after the client has closed. */
+    /** With BoringSSL, Netty reports the first write in a later task. That must precede the report of the socket's close. */
     @Test
     void aLeaseInTheFirstReplyOutlivesItsConnection() throws Exception {
         launch(config(null, 10));
-        for (int i = 0; i < 20; i++) {
-            final RawClient holder = connect(server, null).write("FG.ACQUIRE a 50\n");
-            backend.expect("acquire a 50 0").succeed(new Acquired("t", 7, 0));
+        final RawClient holder = connect(server, null).write("FG.ACQUIRE a 50\n");
+        final FakeBackend.Pending acquire = backend.expect("acquire a 50 0");
+        final CompletableFuture<Void> resumed = new CompletableFuture<>();
+        runAndPause(() -> acquire.succeedNow(new Acquired("t", 7, 0)), resumed);
+        try {
             assertEquals("['t' '7' :0]", holder.reply());
             holder.reset();
-            awaitCounter(ProxyCounter.CONNECTIONS, 0);
+        } finally {
+            resumed.complete(null);
         }
+        awaitCounter(ProxyCounter.CONNECTIONS, 0);
         assertTrue(backend.calls.isEmpty());
     }
 

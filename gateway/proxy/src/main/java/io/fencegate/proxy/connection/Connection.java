@@ -56,7 +56,6 @@ final class Connection {
     private final ReplyWriter writer;
     private final Session session;
     private final long acceptedNs;
-    private final boolean hasTls;
     private State state = State.OPEN;
     private boolean isHandshaking;
     private boolean isScheduled;
@@ -81,7 +80,6 @@ final class Connection {
         peer = channel.remoteAddress();
         reader = new RequestReader(channel);
         writer = new ReplyWriter(channel, this::onWritten);
-        this.hasTls = hasTls;
         isHandshaking = hasTls;
         acceptedNs = owner.nowNs();
         progressNs = acceptedNs;
@@ -336,10 +334,6 @@ final class Connection {
         isFlushing = true;
         writer.flush();
         isFlushing = false;
-        if (hasTls && channel.isActive() && !writer.hasUnflushed()) {
-            // The client may have its ticket, and close, before Netty reports the write as complete.
-            undeliveredTicket = null;
-        }
     }
 
     private void onWritten() {
