@@ -104,7 +104,8 @@ public final class Simulation {
                 settings.times(),
                 WRITE_TIMEOUT_NS,
                 plan.hasLogs(),
-                settings.cluster().hasCheckIns());
+                settings.cluster().hasCheckIns(),
+                plan.measuresLinks());
         intruder = new Intruder(clientContext, random.of("stranger"));
         operator = new KeyOperator(clientContext, keys, this::onKeysChanged, random.of("operator"));
         if (plan.has(StimulusKind.INIT)) {

@@ -51,7 +51,8 @@ final class SimulatedPartition {
                 settings.times(),
                 WRITE_TIMEOUT_NS,
                 false,
-                true);
+                true,
+                false);
         gateway.start();
     }
 

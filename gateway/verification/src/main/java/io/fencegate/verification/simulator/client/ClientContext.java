@@ -21,6 +21,7 @@ import java.util.List;
  * @param writeTimeoutNs how long a writer tries to settle its writes
  * @param hasLogs whether clients ask for offsets, and take resources over
  * @param hasCheckIns whether the gateway checks in, so that seals may be bound to its floor
+ * @param measuresLinks whether timers count from the last progress, and allow for the link's delay
  */
 public record ClientContext(
         Scheduler scheduler,
@@ -32,4 +33,5 @@ public record ClientContext(
         CallTimes times,
         long writeTimeoutNs,
         boolean hasLogs,
-        boolean hasCheckIns) {}
+        boolean hasCheckIns,
+        boolean measuresLinks) {}

@@ -2,6 +2,7 @@ package io.fencegate.verification.simulator.client;
 
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.Jitter;
+import io.fencegate.client.session.LinkDelay;
 import io.fencegate.client.session.RetryTimer;
 import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.GatewayIdentity;
@@ -53,6 +54,7 @@ final class GatewayPort implements SessionPort {
     private final Map<Long, WriterSession> writerByTrim = new HashMap<>();
     private final Map<Integer, Map<Long, WriterSession>> routes = new HashMap<>();
     private final Map<WriteId, Integer> sentCrcs = new HashMap<>();
+    private final LinkDelay delay = new LinkDelay();
     private Connection connection;
     private GatewayIdentity identity;
     private String lossReason = "";
@@ -62,6 +64,10 @@ final class GatewayPort implements SessionPort {
     private long number;
     private long correlationId;
     private long sentNs;
+
+    /** When the session began or last received a response, in the scheduler's time. */
+    private long progressNs;
+
     private int member;
     private boolean isReadTimed;
 
@@ -98,10 +104,11 @@ final class GatewayPort implements SessionPort {
                 number++;
                 correlationId = 1;
                 helloTimer.start(nowNs);
+                progressNs = context.scheduler().nowNs();
                 sentNs = nowNs;
                 send(Request.of(Request.Kind.HELLO, connection, clientId));
             }
-        } else if (!isActive && helloTimer.isExpired(nowNs)) {
+        } else if (!isActive && helloTimer.isExpired(nowNs - delay.exchangeDelayNs())) {
             lose("timedOut=Hello");
         } else if (isReadOverdue(nowNs)) {
             lose("timedOut=Read");
@@ -121,7 +128,7 @@ final class GatewayPort implements SessionPort {
             readTimer.start(nowNs);
         }
         isReadTimed = isWaiting;
-        return isWaiting && readTimer.isExpired(nowNs);
+        return isWaiting && readTimer.isExpired(nowNs - delay.delayNs());
     }
 
     /** An answer has come. */
@@ -129,6 +136,7 @@ final class GatewayPort implements SessionPort {
         if (isLost || reply.connection() != connection) {
             return;
         }
+        onProgress();
         switch (reply.kind()) {
             case WELCOME -> {
                 if (!isActive) {
@@ -155,6 +163,28 @@ final class GatewayPort implements SessionPort {
             default -> throw new IllegalStateException("kind=" + reply.kind());
         }
         isServed |= reply.kind() != AnswerKind.WELCOME;
+    }
+
+    private void onProgress() {
+        final long nowNs = context.scheduler().nowNs();
+        if (context.measuresLinks() && !isActive) {
+            delay.onRoundTrip(nowNs - progressNs);
+        }
+        progressNs = nowNs;
+    }
+
+    @Override
+    public long silentNs(final long waitedNs) {
+        if (!context.measuresLinks()) {
+            return waitedNs;
+        }
+        // Only in an ordered session does another response show that a request is not lost.
+        final long quietNs = context.network().isOrdered() ? context.scheduler().nowNs() - progressNs : waitedNs;
+        final long silentNs = Math.min(waitedNs, quietNs) - delay.delayNs();
+        if (silentNs < context.times().attemptTimeoutNs()) {
+            context.counters().count(FaultKind.ATTEMPT_EXTENDED);
+        }
+        return silentNs;
     }
 
     private void useOffsets() {

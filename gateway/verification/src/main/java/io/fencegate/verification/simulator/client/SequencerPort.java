@@ -9,6 +9,7 @@ import io.fencegate.client.sequencer.IdentifyPublisher;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.Jitter;
+import io.fencegate.client.session.LinkDelay;
 import io.fencegate.client.session.RetryTimer;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseSession;
@@ -43,6 +44,10 @@ public final class SequencerPort implements SequencerTransport, CommandOutlet {
     private final Backoff backoff;
     private List<Stream> streams = List.of();
     private IdentifyPublisher identify;
+
+    /** Null for a client with fixed timers. */
+    private LinkDelay delay;
+
     private Route route;
     private int target;
     private long connections;
@@ -92,6 +97,16 @@ public final class SequencerPort implements SequencerTransport, CommandOutlet {
         identify = new IdentifyPublisher(clientId, label);
     }
 
+    /** Makes the commands' timeouts allow for the time of the session's handshake. */
+    void measureLink() {
+        delay = new LinkDelay();
+    }
+
+    @Override
+    public long linkDelayNs() {
+        return delay == null ? 0 : delay.delayNs();
+    }
+
     /** Whether there is a session with the leader. @return true if so */
     boolean isConnected() {
         return sessionId != 0;
@@ -122,6 +137,7 @@ public final class SequencerPort implements SequencerTransport, CommandOutlet {
             nodes.forEach(node -> fresh.add(network.stream(client, node)));
             streams = fresh;
             connectTimer.start(nowNs);
+            sentNs = nowNs;
             say(Ingress.Kind.CONNECT, null);
         }
     }
@@ -144,6 +160,9 @@ public final class SequencerPort implements SequencerTransport, CommandOutlet {
             case CONNECTED -> {
                 if (isConnecting) {
                     isConnecting = false;
+                    if (delay != null) {
+                        delay.onRoundTrip(nowNs - sentNs);
+                    }
                     sessionId = egress.session();
                     target = egress.leader();
                     sentNs = nowNs;

@@ -83,6 +83,9 @@ public final class SimulatedClient extends Actor {
         if ((clientId & 2) != 0) {
             sequencer.identifyAs(clientId, name);
         }
+        if (context.measuresLinks()) {
+            sequencer.measureLink();
+        }
         this.gateway = new GatewayPort(this, context, clientId, jitter, calls);
         this.operator = new Operator(clientId, calls, engine.requestIds(), context.counters(), this::beginIfUp);
         this.heals = random.of("healing").once(HEALING_PERCENT);

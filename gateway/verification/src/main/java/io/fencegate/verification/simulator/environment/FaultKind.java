@@ -45,6 +45,8 @@ public enum FaultKind {
     CUT_OFF("two-way partition"),
     /** A way is slow. */
     LIMPED("limping link"),
+    /** A writer keeps its session past the attempt timeout, because of progress or the link's delay. */
+    ATTEMPT_EXTENDED("attempt extended"),
     /** A clock jumps ahead. */
     CLOCK_AHEAD("clock jumped ahead"),
     /** A clock jumps back. */

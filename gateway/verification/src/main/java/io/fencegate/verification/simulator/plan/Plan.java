@@ -30,6 +30,7 @@ public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
     private static final int TAKE_OVERS_MAX = 4;
     private static final int INITS_PERCENT = 20;
     private static final int INITS_MAX = 40;
+    private static final int MEASURING_PERIOD = 10;
 
     /** {@return the plan of a seed for a single gateway} */
     public static Plan of(final long seed) {
@@ -72,6 +73,11 @@ public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
         LogPlans.add(seed, false, endNs, stimuli);
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
         return new Plan(seed, settings.withCeiling(new SeededRandom(seed).of("ceiling")), List.copyOf(stimuli));
+    }
+
+    /** {@return whether clients measure their links; the others have fixed timers, as over IPC and in earlier releases} */
+    public boolean measuresLinks() {
+        return (seed + 1) % MEASURING_PERIOD == 0;
     }
 
     /** These stimuli have a generator of their own, so they do not shift the other draws. */
