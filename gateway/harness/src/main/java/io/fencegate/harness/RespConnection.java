@@ -20,6 +20,8 @@ import org.agrona.CloseHelper;
 public final class RespConnection implements AutoCloseable {
     private final Socket socket;
     private final InputStream in;
+    private boolean isMultiplexed;
+    private long sentCount;
 
     /** An error reply. The connection stays usable. */
     public static final class ErrorReply extends RuntimeException {
@@ -62,7 +64,36 @@ public final class RespConnection implements AutoCloseable {
     /** Sends a command, and returns its reply or throws it as an {@link ErrorReply}. */
     public Object call(final Object... words) throws IOException {
         send(words);
+        return isMultiplexed ? receiveNumbered(sentCount - 1) : receive();
+    }
+
+    /** Makes further commands run concurrently. A call then skips the replies to those that were only sent. */
+    public void multiplex() throws IOException {
+        call("FG.MULTIPLEX");
+        isMultiplexed = true;
+        sentCount = 0;
+    }
+
+    private Object receiveNumbered(final long wanted) throws IOException {
+        while (receiveNumber() != wanted) {
+            try {
+                receive();
+            } catch (final ErrorReply ignored) {
+                // It belongs to another command.
+            }
+        }
         return receive();
+    }
+
+    private long receiveNumber() throws IOException {
+        final String line = readLine();
+        if (line.startsWith("-")) {
+            throw new ErrorReply(line.substring(1));
+        }
+        if (line.equals("*2") && receive() instanceof Long number && number < sentCount) {
+            return number;
+        }
+        throw new IllegalStateException("a reply lacks the number of a command: " + line);
     }
 
     /** Sends a command without waiting for its reply. A word that is a list is expanded. */
@@ -81,6 +112,7 @@ public final class RespConnection implements AutoCloseable {
             }
         }
         socket.getOutputStream().write(("*" + count + "\r\n" + body).getBytes(ISO_8859_1));
+        sentCount++;
     }
 
     private Object receive() throws IOException {

@@ -19,6 +19,7 @@ import io.fencegate.client.relay.ProxyAddresses;
 import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.relay.RelayStream;
 import io.fencegate.client.relay.StreamKind;
+import io.fencegate.harness.TcpForwarder;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.testkit.EmbeddedFencegate;
@@ -176,10 +177,10 @@ class JavaClientFailoverTest {
                 add(FencegateConnection.connect(proxy.url("", silent.port(), proxy.port()) + PATIENT));
         try (HeldLock held = gate.mutex("silent").acquire()) {
             held.write(new byte[1]);
-            silent.dropsReplies = true;
+            silent.dropReplies(true);
             held.write(new byte[2]);
 
-            assertTrue(silent.droppedLength.get() > 0);
+            assertTrue(silent.droppedLength() > 0);
             assertEquals(2, gate.read("silent", 0, record -> {}));
             assertTrue(held.isConfirmed());
         }
@@ -191,10 +192,10 @@ class JavaClientFailoverTest {
         final TcpForwarder balancer = add(new TcpForwarder(proxy.port()));
         final FencegateConnection gate = add(FencegateConnection.connect(proxy.url("", balancer.port()) + PATIENT));
         final HeldLock held = gate.mutex("replaced").acquire();
-        balancer.dropsReplies = true;
+        balancer.dropReplies(true);
         servers.expireLease("replaced");
         balancer.breakAndForwardTo(proxy.port());
-        balancer.dropsReplies = false;
+        balancer.dropReplies(false);
         // A write to the old connection would be in doubt.
         assertTrue(gate.read("replaced").isEmpty());
 

@@ -21,6 +21,7 @@ import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginVerifier;
+import io.fencegate.harness.TcpForwarder;
 import io.fencegate.proxy.engine.SecuredServers;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.fencegate.client.ClientConfig;
+import io.fencegate.harness.TcpForwarder;
 import io.fencegate.proxy.engine.ClientBackend;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import java.io.IOException;

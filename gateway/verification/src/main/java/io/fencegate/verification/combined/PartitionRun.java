@@ -193,7 +193,12 @@ final class PartitionRun implements AutoCloseable {
 
     /** Returns the application's connection string for the partition's proxy. */
     String proxyUrl(final Duration timeout) {
-        return "fencegate+tcp://127.0.0.1:" + PackagedDeployment.proxyPort(model.index()) + query(timeout);
+        return proxyUrl(PackagedDeployment.proxyPort(model.index()), timeout);
+    }
+
+    /** Like {@link #proxyUrl(Duration)}, through a port that forwards to the proxy. */
+    String proxyUrl(final int port, final Duration timeout) {
+        return "fencegate+tcp://127.0.0.1:" + port + query(timeout);
     }
 
     /** Returns the application's direct connection string. */

@@ -7,6 +7,7 @@ import io.fencegate.client.connection.RetainedLease;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.harness.RespConnection;
+import io.fencegate.harness.TcpForwarder;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.combined.model.Write;
@@ -14,12 +15,15 @@ import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Steps for Java clients that share the proxy's sequencer session and gateway trunks. The load is paused, and the timeout
@@ -29,6 +33,13 @@ final class RelayedSteps {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration TTL = Duration.ofMinutes(5);
     private static final int SHORT_LIVED_CLIENTS = 30;
+    private static final Duration SLOW_ROUND_TRIP = Duration.ofMillis(300);
+    private static final long SLOW_BITS_PER_SECOND = 1_000_000;
+
+    /** The batch on the slow link has several parts, and takes two attempt timeouts. */
+    private static final int SLOW_BATCH_COUNT = 16;
+
+    private static final int SLOW_PADDING_LENGTH = 16_000;
 
     /** Long enough for the proxy to detach a client whose connection has ended. */
     private static final long DETACH_MS = 2_000;
@@ -87,12 +98,42 @@ final class RelayedSteps {
         });
     }
 
-    /** Many clients write once and end. Another is killed while it waits, and must be skipped. */
+    /** Many clients write and end, one over a slow link. Another is killed while it waits, and must be skipped. */
     void runShortLivedClients() {
         for (int i = 0; i < SHORT_LIVED_CLIENTS; i++) {
             withConnection(this::lockAndWrite);
         }
+        writeOverSlowLink();
         withConnection(holder -> withConnection(successor -> handOverPastDeadWaiter(holder, successor)));
+    }
+
+    private void writeOverSlowLink() {
+        final int port = PackagedDeployment.proxyPort(partition.model().index());
+        try (TcpForwarder link = new TcpForwarder(port, SLOW_ROUND_TRIP, SLOW_BITS_PER_SECOND)) {
+            withConnection(partition.proxyUrl(link.port(), TIMEOUT), connection -> {
+                try (HeldLock held = acquire(connection, resource.name())) {
+                    writeBatch(held);
+                    write(held);
+                    require(held.isConfirmed(), "a lock was lost on a slow link");
+                }
+            });
+        } catch (final IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private void writeBatch(final HeldLock held) {
+        final List<byte[]> batch = Stream.generate(() -> nextPayload(SLOW_PADDING_LENGTH))
+                .limit(SLOW_BATCH_COUNT)
+                .toList();
+        final List<Write> writes = batch.stream()
+                .map(payload -> resource.add(held.token(), StoredRecord.contentOf(payload)))
+                .toList();
+        final List<Receipt> receipts = held.writeAtomic(batch);
+        for (int i = 0; i < writes.size(); i++) {
+            writes.get(i).onOffset(receipts.get(i).offset());
+            writes.get(i).onAcknowledged(receipts.get(i).position());
+        }
     }
 
     /** The two connections keep the shared session open, so only a detach can show that the waiter has left. */
@@ -113,8 +154,12 @@ final class RelayedSteps {
     }
 
     private void withConnection(final Consumer<FencegateConnection> work) {
+        withConnection(partition.proxyUrl(TIMEOUT), work);
+    }
+
+    private void withConnection(final String url, final Consumer<FencegateConnection> work) {
         partition.pauseLoad();
-        try (FencegateConnection connection = FencegateConnection.connect(partition.proxyUrl(TIMEOUT))) {
+        try (FencegateConnection connection = FencegateConnection.connect(url)) {
             work.accept(connection);
         } catch (final FencegateException failed) {
             throw Checks.violation("a client of the proxy has failed: " + failed);
@@ -128,11 +173,15 @@ final class RelayedSteps {
     }
 
     private void write(final HeldLock held) {
-        final byte[] payload = ("relayed-" + ++payloads).getBytes(StandardCharsets.US_ASCII);
+        final byte[] payload = nextPayload(0);
         final Write write = resource.add(held.token(), StoredRecord.contentOf(payload));
         final Receipt receipt = held.write(payload);
         write.onOffset(receipt.offset());
         write.onAcknowledged(receipt.position());
+    }
+
+    private byte[] nextPayload(final int paddingLength) {
+        return ("relayed-" + ++payloads + "x".repeat(paddingLength)).getBytes(StandardCharsets.US_ASCII);
     }
 
     private String auth(final String name, final String secret) {

@@ -46,6 +46,7 @@ class CombinedIT {
         assertTrue(summary.get("followedByOffset") > 100, run::toString);
         assertTrue(summary.get("keptRead") > 0, run::toString);
         assertTrue(summary.get("proxied") >= 48, run::toString);
+        assertTrue(summary.get("multiplexed") > 0, run::toString);
         assertTrue(summary.get("ticks") >= 24, run::toString);
         assertTrue(summary.get("jobShutdowns") > 0, run::toString);
         assertTrue(summary.get("quietTurns") >= 4, run::toString);

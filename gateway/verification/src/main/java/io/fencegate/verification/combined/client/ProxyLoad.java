@@ -91,6 +91,12 @@ final class ProxyLoad {
         id = isIdReusable && id != null ? id : UUID.randomUUID().toString();
         isIdReusable = false;
         final Object[] words = {"FG.ACQUIRE", model.name(), TTL_MS, "WAIT", TTL_MS, "ID", id, "SERIAL", ++serial};
+        if (serial % 2 == 0) {
+            // This read waits for the turn's own append, so it must delay no later command.
+            proxy.multiplex();
+            proxy.send("FG.READ", model.name(), "next", "BLOCK", TTL_MS);
+            counts.add(Count.MULTIPLEXED, 1);
+        }
         final Object first;
         try (RespConnection lost = new RespConnection(port, TIMEOUT_MS)) {
             first = lost.call(

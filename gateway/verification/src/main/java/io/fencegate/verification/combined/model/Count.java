@@ -37,6 +37,8 @@ public enum Count {
     KEPT_READ,
     /** Records that were acknowledged through the proxy. */
     PROXIED,
+    /** Turns at the proxy that used a multiplexed connection. */
+    MULTIPLEXED,
     /** Runs of the job with a minimum hold time. */
     TICKS,
     /** Shutdowns of the job's application during or right after a run. */

@@ -1,6 +1,7 @@
-package io.fencegate.proxy;
+package io.fencegate.harness;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
@@ -15,37 +16,43 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
 
 /** Forwards connections from a loopback port to another, as a load balancer does, and can delay or lose their bytes. */
-final class TcpForwarder implements AutoCloseable {
-    /** Whether what the server sends is dropped. */
-    volatile boolean dropsReplies;
-
-    final AtomicLong droppedLength = new AtomicLong();
-
-    private final ServerSocket listener = new ServerSocket(0, 0, ProxyFixture.LOOPBACK.getAddress());
+public final class TcpForwarder implements AutoCloseable {
+    private final AtomicLong droppedLength = new AtomicLong();
+    private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
     private final long oneWayNs;
     private final long byteNs;
     private volatile int target;
+    private volatile boolean dropsReplies;
 
-    TcpForwarder(final int target) throws IOException {
+    public TcpForwarder(final int target) throws IOException {
         this(target, Duration.ZERO, Long.MAX_VALUE);
     }
 
     /** Gives each connection a link of its own, whose queues have no limit. */
-    TcpForwarder(final int target, final Duration roundTrip, final long bitsPerSecond) throws IOException {
+    public TcpForwarder(final int target, final Duration roundTrip, final long bitsPerSecond) throws IOException {
         oneWayNs = roundTrip.toNanos() / 2;
         byteNs = TimeUnit.SECONDS.toNanos(Byte.SIZE) / bitsPerSecond;
         this.target = target;
         threads.execute(this::accept);
     }
 
-    int port() {
+    /** Sets whether what the server sends is dropped. */
+    public void dropReplies(final boolean isDropping) {
+        dropsReplies = isDropping;
+    }
+
+    public long droppedLength() {
+        return droppedLength.get();
+    }
+
+    public int port() {
         return listener.getLocalPort();
     }
 
     /** Closes all connections, and sends new ones to a port. */
-    void breakAndForwardTo(final int port) {
+    public void breakAndForwardTo(final int port) {
         target = port;
         for (Socket socket = sockets.poll(); socket != null; socket = sockets.poll()) {
             CloseHelper.quietClose(socket);
