@@ -53,6 +53,36 @@ def many_waiters_and_followers(run: Run) -> None:
     assert len(relay.connections) <= CONNECTIONS_MAX, len(relay.connections)
 
 
+@scenario_with(("asyncio", "node"), is_heavy=True)
+def last_of_a_crowd_detects_a_silent_proxy(run: Run) -> None:
+    (relay, client), send, tasks = run.relayed_client("&timeout=6s"), run.servers.raw.execute_command, 600
+
+    def write(name: str) -> None:
+        send("FG.APPEND", send("FG.ACQUIRE", name, 60_000)[0], 0, "x")
+
+    following = client.start("follow_many", run.name, tasks=tasks)
+    until(lambda: len(relay.blocks) == tasks and max(relay.blocks.values()) > 25_000)
+    *crowd, last = sorted(relay.blocks, key=relay.blocks.__getitem__)
+    for name in crowd:
+        write(name)
+    equal(client.call("last", last), None)
+    connections = len(relay.connections)
+    relay.is_silent = True
+    until(lambda: len(relay.connections) > connections, timeout=12)
+    relay.is_silent = False
+    write(last)
+    equal(client.result(following), tasks)
+
+
+@scenario_with(("asyncio", "node"))
+def blocks_stay_short_at_a_proxy_of_an_earlier_release(run: Run) -> None:
+    relay = run.relay()
+    relay.is_of_earlier_release = True
+    run.client(run.servers.url(relay.port)).start("follow_many", run.name, tasks=10)
+    until(lambda: len(relay.blocks) == 10 and min(relay.blocks.values()) > 1)
+    equal(set(relay.blocks.values()), {2000})
+
+
 @scenario
 def many_waiters_for_one_lock(run: Run) -> None:
     client = run.client()

@@ -40,6 +40,7 @@ class Relay:
         self.flowing.set()
 
         self.commands: Counter[bytes] = Counter()
+        self.blocks: dict[str, int] = {}  # The latest BLOCK for each name, in milliseconds.
         self.refusals = 0
         self.ticket = b""  # Of the latest grant.
         self.dropped_replies: list[bytes] = []
@@ -98,6 +99,8 @@ class Link:
             words, _ = await read_value(stream)
             command, reply = words[0].upper(), asyncio.Future[bytes]()
             relay.commands[command] += 1
+            if words[-2:-1] == [b"BLOCK"]:
+                relay.blocks[words[1].decode()] = int(words[-1])
             self._requests.append((command, reply))
             is_delayed = not relay.flowing.is_set() and await asyncio.to_thread(relay.flowing.wait)
             encoded = [b"$%d\r\n%s\r\n" % (len(word), word) for word in self._translate(command, words)]

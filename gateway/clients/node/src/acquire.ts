@@ -84,7 +84,7 @@ export class Acquire {
     const blockEnd = this.#end + GRACE_MS / 2;
     // A poll goes through the window, and shows an unusable proxy sooner.
     for (let mayBlock = waitMs >= this.pool.timeoutMs && !isInBurst; ; mayBlock = true) {
-      const blockMs = mayBlock ? Math.ceil(Math.min(blockEnd - now(), this.pool.lanes.acquire.nextBlockMs())) : 0;
+      const blockMs = mayBlock ? Math.ceil(Math.min(blockEnd - now(), this.pool.nextBlockMs("FG.ACQUIRE"))) : 0;
       const reply = await this.exchange.send<Granted | number | null>(
         ["FG.ACQUIRE", this.name, grantedTtlMs, "WAIT", waitMs, ...id],
         Math.max(blockMs, POLL_MS),

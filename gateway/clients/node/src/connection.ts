@@ -1,5 +1,6 @@
 import { connect as connectTcp, type Socket } from "node:net";
 import { setImmediate } from "node:timers";
+import { setTimeout as sleep } from "node:timers/promises";
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import { FencegateError, hasVerdict, InDoubtError, UnreachableError, UntrustedProxyError } from "./errors.js";
 import { BLOCK_MS } from "./lanes.js";
@@ -13,6 +14,7 @@ import type { Host } from "./url.js";
 export interface Endpoint extends Host {
   login: Login | undefined;
   tls: Tls | undefined;
+  heartbeatTimeoutMs: number;
 }
 
 /** The longest round trip that the timers allow for. */
@@ -48,6 +50,7 @@ export class Connection {
   #receivedAt = now();
   #isLoggedIn = false;
   #isDraining = false;
+  #hasHeartbeat = false;
   #closeCause: string | undefined;
 
   constructor(endpoint: Endpoint, onClosed: (hasFailed: boolean) => void) {
@@ -91,6 +94,9 @@ export class Connection {
     this.#write(request);
     if (isBlocking) {
       this.#blocked.add(number);
+      if (this.mode === "multiplexed" && !this.#hasHeartbeat) {
+        void this.#sendHeartbeats();
+      }
     }
     // A blocking command stays unanswered long after it has arrived.
     const bytes = isBlocking ? 0 : request.length;
@@ -168,6 +174,18 @@ export class Connection {
       };
       this.#waiting.set(key, settle);
     });
+  }
+
+  /** Detects a silent proxy while all commands have long blocks. A heartbeat's timeout ends those. */
+  async #sendHeartbeats(): Promise<void> {
+    this.#hasHeartbeat = true;
+    while (this.#blocked.size > 0) {
+      await sleep(BLOCK_MS, undefined, { ref: false });
+      if (this.#blocked.size > 0 && now() - this.#receivedAt >= BLOCK_MS) {
+        await this.send(["PING"], { timeoutMs: this.#endpoint.heartbeatTimeoutMs }, false).catch(() => undefined);
+      }
+    }
+    this.#hasHeartbeat = false;
   }
 
   /** A command with a long block would otherwise stay with a dead proxy until its own timeout. */

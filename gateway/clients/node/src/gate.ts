@@ -187,7 +187,7 @@ export class Gate {
     const options = { cancellation, deadline: Infinity };
     if (isCaughtUp) {
       try {
-        return await new Exchange(this.#pool, options).send(words, this.#pool.lanes.of("FG.READ").nextBlockMs());
+        return await new Exchange(this.#pool, options).send(words, this.#pool.nextBlockMs("FG.READ"));
       } catch (error) {
         if (!hasVerdict(error, "OVERLOADED")) {
           throw error;

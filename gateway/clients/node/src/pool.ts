@@ -1,5 +1,5 @@
 import type { Connection } from "./connection.js";
-import { Lanes } from "./lanes.js";
+import { BLOCK_MS, Lanes } from "./lanes.js";
 import { Login } from "./login.js";
 import { Route } from "./route.js";
 import { Tls } from "./tls.js";
@@ -39,6 +39,11 @@ export class Pool {
     return this.#moves;
   }
 
+  /** At a serial proxy a block is always short, because a heartbeat would wait behind it. */
+  nextBlockMs(command: string): number {
+    return this.#route.isSerial ? BLOCK_MS : this.lanes.of(command).nextBlockMs();
+  }
+
   /** Returns the route for a command that starts now. */
   route(): Route {
     if (this.#isClosed) {
@@ -63,7 +68,8 @@ export class Pool {
   }
 
   #newRoute(): Route {
-    return new Route({ ...this.#host(this.#moves), login: this.#login, tls: this.#tls }, this.#open);
+    const common = { login: this.#login, tls: this.#tls, heartbeatTimeoutMs: this.timeoutMs / 3 };
+    return new Route({ ...this.#host(this.#moves), ...common }, this.#open);
   }
 
   #host(moves: number): Host {

@@ -38,6 +38,10 @@ export class Route {
     private readonly open: Set<Connection>,
   ) {}
 
+  get isSerial(): boolean {
+    return this.#idle !== undefined;
+  }
+
   async send(attempt: Attempt): Promise<unknown> {
     if (!this.#idle) {
       const connection = this.#sharedConnection(attempt.lane.channel);

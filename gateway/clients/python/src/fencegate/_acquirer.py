@@ -156,7 +156,7 @@ class Acquirer:
                 break
             if monotonic() >= block_end:
                 raise _taken(request)
-            block_ms = self._pool.lanes["FG.ACQUIRE"].next_block_ms()
+            block_ms = self._pool.next_block_ms("FG.ACQUIRE")
         if reply is None:
             return None
         lease = Lease(self._pool, request, reply, exchange.sent_at)

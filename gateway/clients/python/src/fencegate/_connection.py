@@ -35,6 +35,7 @@ class Connection:
         self.backlog_moved_at = 0.0
         self.round_trip = 0.0  # Of the handshake's last step.
         self.long_block_end = 0.0  # Until then, a live proxy may be silent.
+        self.has_heartbeat = False
         self.users = 0
         self._busy_since = 0.0
         self.parser = Parser()
@@ -77,10 +78,11 @@ class Connection:
         self._write(request)
         return reply
 
-    def probe(self) -> None:
+    def probe(self) -> Reply:
         """Makes a live proxy send something. The commands that are late together share one probe."""
-        if not self.is_probe_unanswered:
+        if not self._probe or self._probe.is_set:
             self._probe = self.send(_PING)
+        return self._probe
 
     def describe(self, cause: object) -> str:
         address = f"host={self._address[0]} port={self._address[1]}"

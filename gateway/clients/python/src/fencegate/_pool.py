@@ -8,7 +8,7 @@ from typing import Any
 from ._connection import Connection, Reply
 from ._errors import FencegateError, InDoubt, LoginRefused, Unreachable
 from ._reactor import Reactor
-from ._tasks import Operation, Semaphore
+from ._tasks import Event, Operation, Semaphore
 from ._url import Settings
 
 # How long the proxy holds a waiting command. A short time shows a silent proxy.
@@ -47,9 +47,6 @@ class Lane(Semaphore):
         self.next_warning_at = 0.0
         self.blocked = 0
 
-    def next_block_ms(self) -> int:
-        return jitter.randint(BLOCK_MS, min(BLOCK_MS + self.blocked * _BLOCK_SPREAD_MS, _BLOCK_MAX_MS))
-
     @property
     def is_responsive(self) -> bool:
         return self.verdict_at > self.failed_at
@@ -85,6 +82,11 @@ class Pool:
         self._settings = settings
         self._proxy = _Proxy(0)
 
+    def next_block_ms(self, command: str) -> int:
+        if self._proxy.is_serial:  # A heartbeat would wait behind the command.
+            return BLOCK_MS
+        return jitter.randint(BLOCK_MS, min(BLOCK_MS + self.lanes[command].blocked * _BLOCK_SPREAD_MS, _BLOCK_MAX_MS))
+
     def call(self, lane: Lane, request: bytes, attempt: float, block: float, deadline: float) -> Operation[Any]:
         """Sends a command once. It raises `InDoubt` if that was sent and has no reply."""
         connection = self._take(lane)
@@ -104,10 +106,12 @@ class Pool:
                         raise Unreachable("UNREACHABLE", connection.describe("the connection is in use"))
                 if block > BLOCK_MS / 1000:
                     connection.long_block_end = max(connection.long_block_end, monotonic() + block + attempt)
+                    if connection.is_multiplexed and not connection.has_heartbeat:
+                        self._reactor.spawn(self._send_heartbeats(connection))
                 reply = connection.send(request, may_be_large=lane.purpose == "records" and not block)
                 value = yield from _await_reply(connection, reply, attempt, block, deadline)
-                if not reply.is_set and connection.is_probe_unanswered and self._is_silent(connection):
-                    connection.close("timeout")  # Commands with a long block move too.
+                if not reply.is_set:
+                    self._close_if_dead(connection)
             if not isinstance(value, FencegateError):
                 return value
             if isinstance(value, InDoubt | Unreachable | LoginRefused) or connection.failure:
@@ -118,6 +122,22 @@ class Pool:
         finally:
             connection.users -= 1
             self._give_back(proxy, lane, connection)
+
+    def _send_heartbeats(self, connection: Connection) -> Operation[None]:
+        """Detects a silent proxy while all commands have long blocks."""
+        connection.has_heartbeat = True
+        attempt = self.timeout / 3
+        while connection.users and not connection.failure and monotonic() < connection.long_block_end:
+            if (pause := BLOCK_MS / 1000 - connection.silence()) > 0:
+                yield Event(), monotonic() + pause
+                continue
+            yield from _await_reply(connection, connection.probe(), attempt, 0, monotonic() + attempt)
+            self._close_if_dead(connection)
+        connection.has_heartbeat = False
+
+    def _close_if_dead(self, connection: Connection) -> None:
+        if connection.is_probe_unanswered and self._is_silent(connection):
+            connection.close("timeout")  # Commands with a long block move too.
 
     def _take(self, lane: Lane) -> Connection:
         proxy = self._proxy

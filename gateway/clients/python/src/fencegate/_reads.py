@@ -49,7 +49,7 @@ class Cursor:
     def next_page(self, pool: Pool) -> Operation[list[Record]]:
         exchange = Exchange(pool, math.inf if self._is_following else None)
         words = (self._name, "BOOKMARK", self._bookmark, "COUNT", _PAGE_COUNT)
-        block_ms = pool.lanes["FG.READ"].next_block_ms() if self._is_at_end else 0
+        block_ms = pool.next_block_ms("FG.READ") if self._is_at_end else 0
         try:
             bookmark, next_offset, entries = yield from exchange.send("FG.READ", *words, block_ms=block_ms)
         except LimitReached as limit:
