@@ -16,8 +16,9 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Appends records. One without an offset is sent again only if it is certainly not stored. One with an offset may
- * always be sent again, and its refusal is checked against the log, since it may repeat an append that has succeeded.
+ * Appends records. One without an offset is sent again only if it is certainly not stored. One with an offset may be
+ * sent again until a deletion makes that offset valid again. Its refusal is checked against the log, since it may
+ * repeat an append that has succeeded.
  */
 final class AppendCall extends WriterCall<Long> {
     /** Stands for the objects of a call. */
@@ -32,6 +33,9 @@ final class AppendCall extends WriterCall<Long> {
 
     /** Why an earlier attempt may have been stored, or null. */
     private String doubt;
+
+    /** The writer's {@link #baseOffsetOf base offset} at the latest attempt. */
+    private long baseOffset;
 
     /** Null until it is offered, and for a plain write. */
     private Batch batch;
@@ -58,8 +62,19 @@ final class AppendCall extends WriterCall<Long> {
         return length;
     }
 
+    /** Each record of a token takes a sequence and an offset, so none is below this. Only a deletion changes it. */
+    private static long baseOffsetOf(final WriterSession writer) {
+        return writer.offsetNext() - writer.sequenceAcknowledged();
+    }
+
     @Override
     long offer(final WriterSession writer, final GatewayLink gateway, final UnsafeBuffer view) {
+        if (doubt != null && baseOffset != baseOffsetOf(writer)) {
+            final String reason = doubt + ", and its ticket has deleted the resource";
+            fail(Failures.inDoubt("append", grant, reason, "Repeat it only if you sent it after the deletion."));
+            return 0;
+        }
+        baseOffset = baseOffsetOf(writer);
         final SessionPort port = gateway.portForOffer(writer);
         if (offset == Caller.ANY_OFFSET && payloads.size() == 1) {
             view.wrap(payloads.get(0));
@@ -89,10 +104,8 @@ final class AppendCall extends WriterCall<Long> {
     @Override
     void onRefused(final WriterSession writer) {
         final FencegateException refusal = WriterErrors.refusalOfOldest(writer);
-        // Each record of this token took a sequence, so none of them has a lower offset.
-        final long ownFirst = writer.offsetNext() - writer.sequenceAcknowledged();
         if (refusal instanceof OffsetMismatchException mismatch
-                && (offset < ownFirst || offset > mismatch.nextOffset() - payloads.size())) {
+                && (offset < baseOffsetOf(writer) || offset > mismatch.nextOffset() - payloads.size())) {
             fail(refusal);
         } else {
             onFailed(refusal);

@@ -251,6 +251,24 @@ class RepeatsTest {
     }
 
     @Test
+    void aProxyDoesNotResendAnAppendAfterItsTicketHasDeletedTheResource() {
+        try (Backends paused = new Backends()) {
+            final ClientBackend backend = paused.start(servers.clientConfig());
+            final TestConnection cutOff = paused.connect(backend);
+            final String ticket = cutOff.lock(name);
+            final Reply<Long> delayed = cutOff.append(ticket, 0, "deleted");
+            backend.ownSession().client.gatewayLink(name).session().lose("test=responses");
+            Await.until(() -> there.texts(name).size() == 1);
+            assertEquals(0, there.append(ticket, 0, "deleted").value());
+            there.deleteOnce(ticket).value();
+
+            assertEquals("IN_DOUBT", delayed.verdict());
+            assertEquals(0, cutOff.append(ticket, 0, "new").value());
+            assertEquals(List.of("new"), there.texts(name));
+        }
+    }
+
+    @Test
     void idsThatHaveEndedUseUpNoClients() {
         try (EmbeddedFencegate small = EmbeddedFencegate.start();
                 FencegateClient operator = FencegateClient.connect(small.clientConfig());
