@@ -1,10 +1,14 @@
 import { clearInterval, setInterval } from "node:timers";
-import { DAY_MS } from "./runtime.js";
 
 type Listener = (reason: unknown) => void;
 
 /** All calls share one listener on a signal, because adding one takes time in proportion to their number. */
 const subscriptions = new WeakMap<AbortSignal, Set<Listener>>();
+
+/** All races share one timer that keeps the process alive, because starting one is slow. It ends once it is unused. */
+let keepAlive: NodeJS.Timeout | undefined;
+let races = 0;
+const KEEP_ALIVE_CHECK_MS = 1000;
 
 /** Ends a call when any of its signals aborts. Unlike `AbortSignal.any`, it leaves nothing on a long-lived signal. */
 export class Cancellation {
@@ -25,7 +29,8 @@ export class Cancellation {
    * do not, so work that nobody awaits delays no exit.
    */
   async race<T>(work: Promise<T>): Promise<T> {
-    const keepAlive = setInterval(() => undefined, DAY_MS);
+    const timer = (keepAlive ??= setInterval(endKeepAliveIfUnused, KEEP_ALIVE_CHECK_MS)).ref();
+    races++;
     let unsubscribes: (() => void)[] = [];
     try {
       return await new Promise((resolve, reject) => {
@@ -34,11 +39,20 @@ export class Cancellation {
         unsubscribes = this.#signals.map((signal) => subscribe(signal, reject));
       });
     } finally {
-      clearInterval(keepAlive);
+      if (--races === 0) {
+        timer.unref();
+      }
       for (const unsubscribe of unsubscribes) {
         unsubscribe();
       }
     }
+  }
+}
+
+function endKeepAliveIfUnused(): void {
+  if (races === 0) {
+    clearInterval(keepAlive);
+    keepAlive = undefined;
   }
 }
 

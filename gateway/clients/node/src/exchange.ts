@@ -58,7 +58,7 @@ export class Exchange {
     const warnAt = now() + 3 * this.#attemptMs;
     for (let failures = 0; ; failures++) {
       this.#cancellation.throwIfAborted();
-      if (blockMs <= POLL_MS) {
+      if (blockMs <= POLL_MS && !lane.window.tryTake()) {
         await this.#takeSlot(lane);
       }
       const untried = Math.max(this.pool.proxyCount - failures - 1, 0);

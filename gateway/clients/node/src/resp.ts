@@ -17,7 +17,7 @@ export function encode(words: Words): Buffer {
       text += `$${Buffer.byteLength(String(word))}\r\n${word}\r\n`;
     }
   }
-  return Buffer.concat([...parts, Buffer.from(text)]);
+  return parts.length === 0 ? Buffer.from(text) : Buffer.concat([...parts, Buffer.from(text)]);
 }
 
 /** Parses RESP2 replies as their bytes arrive. A bulk string becomes a Buffer, and an error a `FencegateError`. */
@@ -35,8 +35,8 @@ export class ReplyParser {
 
   /** It throws if the bytes are not RESP2. */
   push(chunk: Buffer): void {
-    const rest = this.#bytes.subarray(this.#position);
-    this.#bytes = rest.length > 0 ? Buffer.concat([rest, chunk]) : chunk;
+    const hasRest = this.#position < this.#bytes.length;
+    this.#bytes = hasRest ? Buffer.concat([this.#bytes.subarray(this.#position), chunk]) : chunk;
     this.#position = 0;
     while (this.#position < this.#bytes.length) {
       const end = this.#parseItem(this.#bytes, this.#position);

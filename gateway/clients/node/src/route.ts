@@ -42,7 +42,13 @@ export class Route {
     return this.#idle !== undefined;
   }
 
-  async send(attempt: Attempt): Promise<unknown> {
+  send(attempt: Attempt): Promise<unknown> {
+    const shared = this.#shared.get(attempt.lane.channel);
+    const isReady = shared?.mode === "multiplexed" && !shared.isClosed;
+    return isReady ? this.#sendOn(shared, attempt) : this.#connectAndSend(attempt);
+  }
+
+  async #connectAndSend(attempt: Attempt): Promise<unknown> {
     if (!this.#idle) {
       const connection = this.#sharedConnection(attempt.lane.channel);
       await this.#observe(connection.ready(attempt.handshakeMs), connection, attempt);

@@ -14,10 +14,17 @@ export class Semaphore {
     private readonly onUnused?: () => void,
   ) {}
 
+  tryTake(): boolean {
+    if (this.#taken >= this.permits) {
+      return false;
+    }
+    this.#taken++;
+    return true;
+  }
+
   /** Returns false if the deadline passes first. The deadline may move later during the wait. */
   async take(deadline: () => number, cancellation: Cancellation): Promise<boolean> {
-    if (this.#taken < this.permits) {
-      this.#taken++;
+    if (this.tryTake()) {
       return true;
     }
     let timer: NodeJS.Timeout | undefined;

@@ -7,9 +7,14 @@ import { now } from "./runtime.js";
 import type { Report, Request } from "./standby.js";
 import type { Settings } from "./url.js";
 
+/** How long requests are left to collect. It is a tenth of the shortest TTL. */
+const BATCH_MS = 5;
+
 const port = workerData as MessagePort;
 const pools = new Map<number, Pool>();
 const kept = new Map<number, { poolId: number; lease: Lease; renewer: Renewer }>();
+const neverNotified = new Int32Array(new SharedArrayBuffer(4));
+let pause: NodeJS.Immediate | undefined;
 
 function setPool(poolId: number, settings: Settings): void {
   forgetPool(poolId);
@@ -53,7 +58,14 @@ function forgetLease(leaseId: number): void {
   kept.delete(leaseId);
 }
 
+/** A blocked thread is not woken for each request, which would cost every lock two context switches. */
+function collectRequests(): void {
+  pause = undefined;
+  Atomics.wait(neverNotified, 0, 0, BATCH_MS);
+}
+
 port.on("message", (request: Request) => {
+  pause ??= setImmediate(collectRequests);
   switch (request.kind) {
     case "setPool":
       setPool(request.poolId, request.settings);

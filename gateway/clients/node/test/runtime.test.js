@@ -1,5 +1,6 @@
 // How the package behaves in its host process.
 import assert from "node:assert/strict";
+import { createHook } from "node:async_hooks";
 import { getEventListeners, once } from "node:events";
 import { createRequire } from "node:module";
 import { test } from "node:test";
@@ -36,6 +37,23 @@ test("calls leave no listener on a long-lived signal", async (context) => {
   await Promise.all(Array.from({ length: 100 }, () => gate.withLock("a", () => {}, { signal })));
   assert.deepEqual(getEventListeners(signal, "abort"), []);
   await gate.close();
+});
+
+test("a cycle takes three commands, with a timer for each and two for the lease", async (context) => {
+  const proxy = await startProxy(context);
+  const gate = await connect(`fencegate+tcp://${proxy.host}`);
+  const cycle = () => gate.withLock("a", (held) => held.write("x"));
+  await cycle();
+  proxy.commands.length = 0;
+  let timers = 0;
+  const hook = createHook({ init: (_, type) => (timers += type === "Timeout" ? 1 : 0) }).enable();
+  for (let cycles = 0; cycles < 100; cycles++) {
+    await cycle();
+  }
+  hook.disable();
+  await gate.close();
+  assert.equal(proxy.commands.length, 300);
+  assert.equal(Math.round(timers / 100), 5);
 });
 
 test("closing releases the lock of withLock only after its job, which then fails", async (context) => {
