@@ -17,6 +17,8 @@ import org.agrona.BufferUtil;
  */
 public final class FileSpace {
     private static final int READ_WRITE = 2;
+    private static final int FALLOC_FL_KEEP_SIZE = 1;
+    private static final int FALLOC_FL_PUNCH_HOLE = 2;
     private static final long FS_IOC_GETFLAGS = 0x8008_6601L;
     private static final long FS_IOC_SETFLAGS = 0x4008_6602L;
     private static final int FS_NOCOW_FL = 0x0080_0000;
@@ -79,6 +81,24 @@ public final class FileSpace {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 writeZeros(channel, length);
             }
+        }
+    }
+
+    /** Frees the space of a range, which then reads as zeros. Returns false if the platform cannot do that. */
+    public static boolean tryPunchHole(final Path file, final long offset, final long length) {
+        try {
+            final PosixAPI posix = PosixAPI.posix();
+            final int descriptor = posix.open(file.toString(), READ_WRITE, 0);
+            if (descriptor < 0) {
+                return false;
+            }
+            try {
+                return posix.fallocate(descriptor, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, offset, length) == 0;
+            } finally {
+                posix.close(descriptor);
+            }
+        } catch (final RuntimeException | LinkageError unsupported) {
+            return false;
         }
     }
 

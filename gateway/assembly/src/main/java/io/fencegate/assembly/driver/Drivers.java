@@ -112,6 +112,7 @@ public final class Drivers {
         final SharedMemory memory = SharedMemory.of(configuration);
         final MediaDriver.Context context = memory.command(configuration.get(Settings.PROXY_JAVA_CLIENTS));
         ReceiveBuffers.enlarge(context);
+        context.sharedThreadFactory(UnusedCounters.freeingBefore(Thread::new, Path.of(context.aeronDirectoryName())));
         final DriverLogs logs = DriverLogs.install(
                 context,
                 Optional.empty(),
@@ -144,8 +145,9 @@ public final class Drivers {
     }
 
     private static MediaDriver launchForCheckIns(final SharedMemory memory) {
-        final MediaDriver.Context context =
-                memory.command().sharedThreadFactory(DriverThreads.named(Thread::new, "check-driver"));
+        final MediaDriver.Context context = memory.command();
+        context.sharedThreadFactory(UnusedCounters.freeingBefore(
+                DriverThreads.named(Thread::new, "check-driver"), Path.of(context.aeronDirectoryName())));
         DriverExecutor.threadFactory(context, DriverThreads.named(Thread::new, "check-executor"));
         return launchEmbedded(context);
     }

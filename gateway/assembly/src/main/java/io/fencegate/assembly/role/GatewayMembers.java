@@ -1,5 +1,10 @@
 package io.fencegate.assembly.role;
 
+import io.fencegate.cluster.config.ClusterThread;
+import io.fencegate.cluster.config.ThreadingConfig;
+import io.fencegate.cluster.config.NodeConfig;
+import java.util.concurrent.ThreadFactory;
+import io.fencegate.assembly.driver.UnusedCounters;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.GatewayDirectory;
@@ -179,7 +184,7 @@ public final class GatewayMembers {
         try {
             final MemberConfig config = settings.config(id, addresses, directory, gateway, floor);
             return GatewayMember.launch(
-                    placement.apply(config), new Listener(components), () -> SharedMemory.protect(aeronDirectory));
+                    freeingUnusedCounters(placement.apply(config)), new Listener(components), () -> SharedMemory.protect(aeronDirectory));
         } catch (final CorruptFileException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,
@@ -192,6 +197,18 @@ public final class GatewayMembers {
                     "cannot use the member's directory: dir=" + own + " reason=" + FailureText.describe(unusable)
                             + "; make sure that it is a writable directory, or choose another one with --dir");
         }
+    }
+
+    private static MemberConfig freeingUnusedCounters(final MemberConfig config) {
+        final NodeConfig node = config.node();
+        final ThreadingConfig given = node.threading();
+        final ThreadFactory driver = UnusedCounters.freeingBefore(
+                given.factories().apply(ClusterThread.DRIVER), node.storage().aeronDirectory());
+        final ThreadingConfig threading = new ThreadingConfig(
+                given.idlePolicy(),
+                thread -> thread == ClusterThread.DRIVER ? driver : given.factories().apply(thread),
+                given.idleDecorator());
+        return config.withNode(node.storage(), threading, node.maintenance());
     }
 
     private void awaitReady(final GatewayMember member, final Components components) {

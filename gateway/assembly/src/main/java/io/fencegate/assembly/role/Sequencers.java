@@ -1,5 +1,6 @@
 package io.fencegate.assembly.role;
 
+import io.fencegate.assembly.driver.UnusedCounters;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
@@ -211,7 +212,8 @@ public final class Sequencers {
                             .withUpkeep(maintenance(configuration))
                             .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
                             .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
-                            .withThreads(thread -> threads.named(thread.label())),
+                            .withThreads(thread -> thread == NodeThread.DRIVER
+ ? UnusedCounters.freeingBefore(threads.named(thread.label()), aeronDirectory) : threads.named(thread.label())),
                     OwnAddress.bindHost(configuration, members.get(node).host()),
                     repair(configuration),
                     bootstrapObstacle,
