@@ -254,6 +254,11 @@ public final class Segment {
         return recordLength + OVERHEAD_LENGTH <= pages.preparedEnd() - end.getPlain();
     }
 
+    /** Returns whether so much room is left that the next segment's pages need not take up memory yet. */
+    boolean isMostlyEmpty() {
+        return writesEnd - end.getAcquire() > Math.max(SegmentPages.AHEAD_LENGTH, writesEnd / 4 * 3);
+    }
+
     boolean needsPagesSoon() {
         return pages.isUrgent(end.getAcquire());
     }

@@ -20,9 +20,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * the segment's sync must see it.
  */
 final class SegmentPages {
+    static final int AHEAD_LENGTH = 16 << 20;
+
     private static final int STEP_LENGTH = 256 << 10;
     private static final int HUGE_PAGE_LENGTH = 2 << 20;
-    private static final int AHEAD_LENGTH = 16 << 20;
     private static final int SYNCED_AHEAD_LENGTH = 4 << 20;
     private static final int MS_SYNC = 4;
     private static final int MADV_RANDOM = 1;

@@ -403,7 +403,7 @@ public final class Segments implements AutoCloseable {
         }
         pagesAttemptNs = nowNs;
         final Segment segment = current;
-        final Segment next = segment.next();
+        final Segment next = segment.isMostlyEmpty() ? null : segment.next();
         final boolean hasPrepared =
                 segment.preparePages() || !segment.arePagesRefused() && next != null && next.preparePages();
         onPagesRefused(segment.arePagesRefused() || next != null && next.arePagesRefused());

@@ -60,6 +60,28 @@ class SegmentTest {
         assertThrows(IndexOutOfBoundsException.class, () -> append(segment));
     }
 
+    @Test
+    void theNextSegmentGetsPagesOnceAQuarterOfThisOneIsUsed() throws IOException {
+        final int length = 24 << 20;
+        final SegmentMaker maker = new SegmentMaker(new JournalDirectory(directory), 1, 1);
+        try (Segments segments = new Segments(maker, Files.getFileStore(directory), length, 0, false, 0)) {
+            finishHousekeeping(segments);
+            assertFalse(segments.current().needsPagesSoon());
+            assertFalse(segments.current().next().hasPagesFor(1));
+
+            segments.current().commit(length / 4);
+            finishHousekeeping(segments);
+            assertFalse(segments.current().next().needsPagesSoon());
+        }
+    }
+
+    private static void finishHousekeeping(final Segments segments) {
+        int work;
+        do {
+            work = segments.tend(0);
+        } while (work > 0);
+    }
+
     private Segment make() throws IOException {
         return new SegmentMaker(new JournalDirectory(directory), 1, 1).create(1, LENGTH, LENGTH);
     }
