@@ -74,6 +74,9 @@ public final class GatewayAgents implements AutoCloseable {
     /** Writes do not use up the megabytes of prepared pages during a pause of this length. */
     private static final long SEGMENT_PAUSE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    /** The longest sleep of an agent that has no urgent timers. */
+    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     /** How long closing the gateway waits for a checkpoint in progress. */
     private static final int CHECKPOINT_CLOSE_TIMEOUT_MS = 1000;
 
@@ -244,6 +247,17 @@ public final class GatewayAgents implements AutoCloseable {
     }
 
     /**
+     * Like {@link #runPeriodically(Agent, long)}, but only twice a second unless the agent is needed.
+     *
+     * @param agent the agent, which gets its own thread
+     * @param sleepMs the pause between duty cycles while it is needed
+     * @param isNeeded called by the agent's thread and the event loop; must not block or allocate
+     */
+    public void runPeriodically(final Agent agent, final long sleepMs, final BooleanSupplier isNeeded) {
+        runResting(agent, isNeeded, new SleepingMillisIdleStrategy(sleepMs));
+    }
+
+    /**
      * Prepares for an event loop that runs on the caller's own thread.
      *
      * @param wakeEventLoop called after an agent has done work that the event loop may wait for
@@ -323,9 +337,9 @@ public final class GatewayAgents implements AutoCloseable {
     private void startKeys() {
         final Credentials credentials = config.credentials();
         if (sealer.hasKey() || !credentials.book().isEmpty()) {
-            runPeriodically(
+            runResting(
                     new KeyAgent(config.keys(), keys, sealer, credentials, counters::countKeyFailure, errors, clock),
-                    KeyAgent.IDLE_MS);
+                    () -> false, new SleepingMillisIdleStrategy(KeyAgent.IDLE_MS));
         }
     }
 
@@ -339,7 +353,7 @@ public final class GatewayAgents implements AutoCloseable {
         runOnDemand(segments, segments::hasWork, new BackoffIdleStrategy(0, 0, pauseMinNs, SEGMENT_PAUSE_MAX_NS));
         final CheckpointAgent checkpointing = new CheckpointAgent(journal, config.journal(), counters, errors, clock);
         final SealingAgent sealing = new SealingAgent(journal, checkpointing::positionToSync);
-        runOnDemand(sealing, sealing::hasWork, new SleepingMillisIdleStrategy(SealingAgent.IDLE_MS));
+        runResting(sealing, sealing::hasWork, new SleepingMillisIdleStrategy(SealingAgent.IDLE_MS));
         final AgentRunner checkpoints = scheduler.run(checkpointing, loggingRefusals(sleepLongerIfUnchanged(journal)));
         // A checkpoint of millions of resources takes long. An interrupt closes its files and aborts it.
         backgroundRunners.add(() -> checkpoints.close(CHECKPOINT_CLOSE_TIMEOUT_MS, interrupted -> {}));
@@ -365,11 +379,16 @@ public final class GatewayAgents implements AutoCloseable {
     }
 
     private void startSync(final SyncAgent sync) {
-        runOnDemand(sync, sync::hasWork, config.threading().sync().get());
+        runResting(sync, sync::hasWork, config.threading().sync().get());
     }
 
     private void runOnDemand(final Agent agent, final BooleanSupplier hasWork, final IdleStrategy idle) {
         backgroundRunners.add(scheduler.runOnDemand(agent, hasWork, idle));
+    }
+
+    private void runResting(final Agent agent, final BooleanSupplier hasWork, final IdleStrategy idle) {
+        final long sleepMaxNs = Math.max(REST_NS, config.threading().sleepMaxNs());
+        backgroundRunners.add(scheduler.runOnDemand(agent, hasWork, idle, sleepMaxNs));
     }
 
     private IdleStrategy wakingDriver(final IdleStrategy idle) {

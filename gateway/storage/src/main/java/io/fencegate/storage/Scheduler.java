@@ -49,11 +49,17 @@ final class Scheduler {
      * @return stops the agent, and waits without a timeout, because an interrupt would close the file that it uses
      */
     AutoCloseable runOnDemand(final Agent agent, final BooleanSupplier hasWork, final IdleStrategy idle) {
+        return runOnDemand(agent, hasWork, idle, threading.sleepMaxNs());
+    }
+
+    /** Like the other overload, for an agent that needs a duty cycle only every {@code sleepMaxNs} without work. */
+    AutoCloseable runOnDemand(
+            final Agent agent, final BooleanSupplier hasWork, final IdleStrategy idle, final long sleepMaxNs) {
         if (threading.mode() == SchedulerMode.DEDICATED) {
             final AgentRunner runner = run(agent, idle);
             return () -> runner.close(0, null);
         }
-        final OnDemandIdleStrategy sleeper = new OnDemandIdleStrategy(hasWork, idle, threading.sleepMaxNs());
+        final OnDemandIdleStrategy sleeper = new OnDemandIdleStrategy(hasWork, idle, sleepMaxNs);
         waker.add(sleeper::wakeForWork);
         final AgentRunner runner = run(agent, sleeper);
         return () -> {

@@ -14,11 +14,15 @@ import java.util.concurrent.locks.ReentrantLock;
  * the client's thread needs no lock.
  */
 final class UnmapGuard {
+    /** The conductor's longest sleep, well below the half second between a client's heartbeats. */
+    private static final long REST_MS = 200;
+
     private final ReentrantLock clientLock = new ReentrantLock();
     private final Condition timer = clientLock.newCondition();
     private final AtomicBoolean hasLostImage = new AtomicBoolean();
     private final ClientThread thread;
     private volatile boolean isReleased;
+    private ConductorIdleStrategy idle;
 
     UnmapGuard(final ClientThread thread) {
         this.thread = thread;
@@ -26,19 +30,23 @@ final class UnmapGuard {
 
     /** Hooks the two points at which the conductor unmaps: a duty cycle after an image was lost, and its close. */
     Aeron.Context install(final Aeron.Context context) {
+        idle = new ConductorIdleStrategy(context, REST_MS, () -> {
+            if (hasLostImage.getAndSet(false)) {
+                awaitGracePeriod();
+            }
+        });
         return context.clientLock(clientLock)
                 .closeHandler(this::awaitGracePeriod)
                 .unavailableImageHandler(image -> hasLostImage.set(true))
-                .idleStrategy(new ConductorIdleStrategy(context.idleSleepDurationNs(), () -> {
-                    if (hasLostImage.getAndSet(false)) {
-                        awaitGracePeriod();
-                    }
-                }));
+                .idleStrategy(idle);
     }
 
     /** Stops guarding, because the client's thread is about to close Aeron and will wait for the conductor. */
     void release() {
         isReleased = true;
+        if (idle != null) {
+            idle.release();
+        }
     }
 
     private void awaitGracePeriod() {
