@@ -1,5 +1,13 @@
 package io.fencegate.app;
 
+import io.fencegate.journal.JournalIdentity;
+import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.Floor;
+import com.sun.net.httpserver.HttpServer;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLContext;
+import java.security.GeneralSecurityException;
+import java.io.File;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.fencegate.assembly.output.Terminal;
@@ -26,17 +34,25 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 
 /**
- * The training run for class data sharing: loads the classes that short commands need, so that the launcher can archive
+ * The training run for class data sharing: loads the classes that commands and servers need, so that the launcher can archive
  * them for a faster start. It prints the help, and runs commands that time out on sockets of its own.
  *
  * <p>One class that is missing from the archive can cost a command 50 ms, because the JVM opens jar after jar to find
- * it. So the classes that only a server's response would load are loaded by name.
+ * it. So the classes that only a server or its response would load are loaded by name.
  *
  * <p>Runs on the main thread.
  */
 final class Rehearsal {
     private static final String HOST = "127.0.0.1";
     private static final String CLASS_SUFFIX = ".class";
+
+    private static final int FILE_LENGTH = 1 << 20;
+
+    /** The entries of the class path that are loaded by name. */
+    private static final Pattern LOADED = Pattern.compile("(io/fencegate/.*|io/aeron/.*"
+            + "|org/agrona/(collections/|concurrent/)?[^/]*"
+            + "|io/netty/(bootstrap|buffer|channel(/nio)?|handler/ssl|internal/tcnative|util(/concurrent|/internal)?)/[^/]*"
+            + "|io/prometheus/metrics/(config|exporter|expositionformats)/.*)[.]class");
 
     private static final Terminal SILENT = new Terminal(
             InputStream.nullInputStream(),
@@ -52,22 +68,15 @@ final class Rehearsal {
      * @param args a scratch directory, which the caller removes
      * @throws IOException if a jar cannot be read, or the directory cannot be written
      */
-    public static void main(final String[] args) throws IOException, URISyntaxException {
+    public static void main(final String[] args) throws IOException {
         final Path directory = Path.of(args[0]);
         new Preloader().run();
         Fencegate.run(SILENT, "--help");
         Fencegate.run(SILENT, "leases", "--print-config", "--dir=" + directory);
-        for (final Class<?> type : List.of(
-                Fencegate.class,
-                Terminal.class,
-                FencegateClient.class,
-                WireLimits.class,
-                HostAddresses.class,
-                Grant.class,
-                Aeron.class)) {
-            loadFromJarOf(type, ".*");
+        for (final String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            loadFromJar(Path.of(entry));
         }
-        loadFromJarOf(AeronCluster.class, "io/aeron/cluster/(client/|codecs/(Session|Admin|Challenge|NewLeaderEv)).*");
+        tryServerLibraries(directory);
         try {
             runClientCommands(directory);
         } catch (final SocketException noLoopback) {
@@ -75,6 +84,24 @@ final class Rehearsal {
             SILENT.printNotice(noLoopback.getMessage());
         }
         System.exit(0);
+    }
+
+    private static void tryServerLibraries(final Path directory) {
+        try {
+            useServerLibraries(directory);
+        } catch (final GeneralSecurityException | IOException | RuntimeException | LinkageError unusable) {
+            // As on a full disk. The archive then only lacks the classes of these libraries.
+            SILENT.printNotice(unusable.toString());
+        }
+    }
+
+    /** Runs the code of which a server needs only a small part: Chronicle, JNR, Logback and the JDK's TLS. */
+    static void useServerLibraries(final Path directory) throws GeneralSecurityException, IOException {
+        final SSLEngine engine = SSLContext.getDefault().createSSLEngine();
+        engine.setUseClientMode(true);
+        engine.beginHandshake();
+        HttpServer.create().stop(0);
+        JournalIdentity.declare(new JournalConfig(directory.resolve("journal"), FILE_LENGTH, 0, FILE_LENGTH), Floor.NONE);
     }
 
     /** Runs the most common commands against sockets that never respond, and returns their exit codes. */
@@ -99,18 +126,14 @@ final class Rehearsal {
         }
     }
 
-    /** Loads the classes whose paths match a regular expression from the jar that holds {@code type}. */
-    private static void loadFromJarOf(final Class<?> type, final String paths) throws IOException, URISyntaxException {
-        final Path path =
-                Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    private static void loadFromJar(final Path path) throws IOException {
         if (!Files.isRegularFile(path)) {
             return;
         }
         try (JarFile jar = new JarFile(path.toFile())) {
             jar.stream()
                     .map(JarEntry::getName)
-                    .filter(name -> name.endsWith(CLASS_SUFFIX) && !name.startsWith("META-INF"))
-                    .filter(Pattern.compile(paths).asMatchPredicate())
+                    .filter(LOADED.asMatchPredicate())
                     .forEach(name -> load(name.substring(0, name.length() - CLASS_SUFFIX.length())));
         }
     }

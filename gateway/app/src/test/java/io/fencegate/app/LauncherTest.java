@@ -1,5 +1,7 @@
 package io.fencegate.app;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -357,8 +359,15 @@ class LauncherTest {
         assertTrue(Files.exists(key));
     }
 
-    @Test
-    void noCommandWaitsForTheClassDataAndNoServiceCreatesIt() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"secret", "create"})
+    void theSetUpCommandsOfAClusterStartAsShortCommands(final String command) throws Exception {
+        assertTrue(launch(List.of("server", command)).out().contains("tuning/jvm/command.args"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"read", "server"})
+    void aCommandOrAHostCreatesTheClassDataWithoutWaitingForIt(final String command) throws Exception {
         final Path cache = directory.resolve("cache");
         final Path gate = directory.resolve("gate");
         final Map<String, String> variables = Map.of("FENCEGATE_CACHE", cache.toString());
@@ -373,7 +382,7 @@ class LauncherTest {
         assertEquals(0, launch(List.of("gateway"), variables).exitCode());
         assertFalse(Files.exists(cache));
 
-        final Run first = launch(List.of("read", "x"), variables);
+        final Run first = launch(List.of(command), variables);
         assertEquals(0, first.exitCode(), first.err());
         assertFalse(first.out().contains("SharedArchiveFile"), first.out());
 

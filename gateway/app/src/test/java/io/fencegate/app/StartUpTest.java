@@ -1,5 +1,8 @@
 package io.fencegate.app;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import io.fencegate.journal.disk.JournalDirectory;
+import org.slf4j.LoggerFactory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -22,6 +25,21 @@ class StartUpTest {
     @Test
     void rehearsedCommandsGetAsFarAsWaitingForAServer(@TempDir final Path directory) throws IOException {
         assertEquals(Collections.nCopies(4, ExitCode.NOT_REACHABLE.code()), Rehearsal.runClientCommands(directory));
+    }
+
+    /** The rehearsal ignores a failure of this step. */
+    @Test
+    void theRehearsalCreatesAJournal(@TempDir final Path directory) throws Exception {
+        Rehearsal.useServerLibraries(directory);
+
+        assertTrue(new JournalDirectory(directory.resolve("journal")).holdsJournal());
+    }
+
+    @Test
+    void loggingIsConfiguredWithoutAFile() {
+        assertTrue(LoggerFactory.getLogger(Fencegate.class).isInfoEnabled());
+        assertFalse(LoggerFactory.getLogger("io.netty").isInfoEnabled());
+        assertFalse(LoggerFactory.getLogger("net.openhft.chronicle").isWarnEnabled());
     }
 
     /** {@code command.args} excludes these converters, which tests that run in process would not notice. */

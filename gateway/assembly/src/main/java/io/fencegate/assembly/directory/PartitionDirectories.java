@@ -22,6 +22,8 @@ import java.util.stream.IntStream;
  * </pre>
  */
 public final class PartitionDirectories {
+    private static final String MARK_PREFIX = "partitions-";
+
     private PartitionDirectories() {}
 
     /** Returns a partition's data directory inside that of {@code up}. */
@@ -46,6 +48,11 @@ public final class PartitionDirectories {
 
     /** Returns the number of partitions in a data directory, or 0 if it is not partitioned. */
     public static int countOf(final Path directory) {
+        // Each status report and health check calls this. One listing is much cheaper than a test for each count.
+        final String[] marks = directory.toAbsolutePath().toFile().list((parent, name) -> name.startsWith(MARK_PREFIX));
+        if (marks != null && marks.length == 0) {
+            return 0;
+        }
         return IntStream.rangeClosed(2, Partition.COUNT_MAX)
                 .filter(count -> Files.exists(directory.resolve(markOf(count))))
                 .findFirst()
@@ -131,6 +138,6 @@ public final class PartitionDirectories {
     }
 
     private static String markOf(final int count) {
-        return "partitions-" + count + ".begun";
+        return MARK_PREFIX + count + ".begun";
     }
 }
