@@ -12,11 +12,14 @@ import io.fencegate.client.connection.engine.ClientSource;
 import io.fencegate.client.connection.engine.Heap;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.lease.PendingDescribe;
 import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.CallTimer;
+import io.fencegate.client.link.DriverWait;
 import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.link.Libraries;
+import io.fencegate.client.link.ResponseWait;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginFile;
 import io.fencegate.client.sequencer.SequencerLink;
@@ -328,6 +331,17 @@ final class Connector implements ClientSource {
         } catch (final IOException unreadable) {
             throw new IllegalArgumentException("Cannot read credentials=" + file + ": " + unreadable, unreadable);
         }
+    }
+
+    @Override
+    public ResponseWait newResponseWait() {
+        return driver != null && needsSequencer && isGatewayReplicated() ? DriverWait.of(driver) : null;
+    }
+
+    private boolean isGatewayReplicated() {
+        return gateway != null
+                && GatewayPlace.partitions(gateway).stream()
+                        .allMatch(channel -> !GatewayPlace.of(channel).members().isEmpty());
     }
 
     @Override

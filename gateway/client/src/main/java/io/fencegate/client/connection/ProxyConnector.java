@@ -6,8 +6,10 @@ import io.fencegate.client.connection.engine.ClientSource;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.lease.PendingDescribe;
+import io.fencegate.client.link.ResponseWait;
 import io.fencegate.client.relay.ProxyAddresses;
 import io.fencegate.client.relay.RelayLink;
+import io.fencegate.client.relay.RelayWait;
 import io.fencegate.client.relay.SocketWait;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -77,6 +79,11 @@ final class ProxyConnector implements ClientSource {
     @Override
     public RelayLink relay() {
         return current;
+    }
+
+    @Override
+    public ResponseWait newResponseWait() {
+        return current.memberCounts().stream().anyMatch(count -> count > 1) ? new RelayWait(current) : null;
     }
 
     @Override

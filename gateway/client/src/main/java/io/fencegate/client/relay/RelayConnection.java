@@ -136,6 +136,11 @@ final class RelayConnection {
         return isDelayed ? 0 : heartbeats.quietNs(nowNs);
     }
 
+    void flushAndWatch(final SocketWait wait) {
+        flush();
+        wait.watch(socket.channel, isSocketFull);
+    }
+
     /** While this is set nothing is sent, so that the frames of a duty cycle share a TLS record. */
     void setBatching(final boolean value) {
         isBatching = value;

@@ -172,6 +172,10 @@ public final class RelayLink implements AutoCloseable {
     /** Runs a duty cycle of the client with one read and one write of the socket, and returns the work count. */
     public int cycle(final IntSupplier client) {
         plan.start();
+        if (isInCycle) {
+            // The enclosing call reads and writes.
+            return client.getAsInt();
+        }
         final int workCount = poll();
         try {
             setInCycle(true);
@@ -186,6 +190,14 @@ public final class RelayLink implements AutoCloseable {
         if (connection != null) {
             connection.setBatching(value);
         }
+    }
+
+    /** Sends any delayed output, and makes a caller's wait watch the socket. Returns false if there is no connection. */
+    boolean flushAndWatch(final SocketWait wait) {
+        if (isConnected()) {
+            connection.flushAndWatch(wait);
+        }
+        return isConnected();
     }
 
     public SleepPlan plan() {

@@ -16,6 +16,7 @@ public final class ResponseWaiters {
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile Waiter[] waiters = {};
     private volatile boolean isEnabled;
+    private volatile Runnable dataListener;
 
     private record Waiter(int sessionId, WakeSignal signal) {}
 
@@ -34,6 +35,15 @@ public final class ResponseWaiters {
                 waiter.signal.wake();
             }
         }
+        final Runnable listener = dataListener;
+        if (listener != null) {
+            listener.run();
+        }
+    }
+
+    /** Sets what runs after the driver has stored a datagram of any session. It may be null. */
+    public void setDataListener(final Runnable listener) {
+        dataListener = listener;
     }
 
     /** Returns whether the driver reports its datagrams. */

@@ -15,7 +15,7 @@ import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
 /**
  * Lets the application's threads poll for their own results, which saves two hand-offs through the background thread.
  * At most one thread for every two cores does so. It then also polls for the others, which yield at first
- * and then sleep. Thread-safe.
+ * and then sleep. While responses are slow nobody spins or yields, and one caller uses the {@link CallerSleep}. Thread-safe.
  */
 final class CallerPolling {
     /** The longest that a caller polls for its own result. */
@@ -37,18 +37,20 @@ final class CallerPolling {
     private final ClientLoop loop;
     private final LoopIdle idle;
     private final Polled wholeCycle;
+    private final CallerSleep sleep;
 
     /** Callers sleep at once until then, because a server is slow or a yield has cost a time slice. */
     private volatile long yieldAgainNs = System.nanoTime();
 
-    CallerPolling(final ClientLoop loop, final LoopIdle idle, final Polled wholeCycle) {
+    CallerPolling(final ClientLoop loop, final LoopIdle idle, final Polled wholeCycle, final CallerSleep sleep) {
         this.loop = loop;
         this.idle = idle;
         this.wholeCycle = wholeCycle;
+        this.sleep = sleep;
     }
 
     boolean isAnyPolling() {
-        return pollers.availablePermits() < POLLERS_MAX;
+        return pollers.availablePermits() < POLLERS_MAX || sleep.hasSleeper();
     }
 
     /** A duty cycle has advanced another thread's request. If a caller ran it, the background thread must continue. */
@@ -60,7 +62,7 @@ final class CallerPolling {
 
     /** Polls for a write's result, and sleeps if that is slow. */
     <T> T await(final CompletableFuture<T> result, final LockWriter writer) {
-        pollOrDelegate(writer, result, CompletableFuture::isDone, POLL_MAX_NS);
+        pollOrDelegate(writer, result, CompletableFuture::isDone, Long.MAX_VALUE);
         return Futures.join(result);
     }
 
@@ -76,7 +78,7 @@ final class CallerPolling {
 
     /** Like {@link #cycleUntil(CompletableFuture, long)}, but also ends once {@code shouldStop} is true. */
     <T extends CompletableFuture<?>> void cycleUntil(final T result, final Predicate<T> shouldStop, final long maxNs) {
-        pollOrDelegate(wholeCycle, result, shouldStop, Math.min(maxNs, POLL_MAX_NS));
+        pollOrDelegate(wholeCycle, result, shouldStop, maxNs);
     }
 
     /**
@@ -97,7 +99,7 @@ final class CallerPolling {
             return;
         }
         idle.onCallerPolled();
-        if (!tryPoll(source, result, shouldStop, maxNs) && !awaitTurn(result, shouldStop, maxNs)) {
+        if (!tryServe(source, result, shouldStop, maxNs)) {
             // Set first, so that either a poller sees it when it stops or this thread sees that none is left.
             hasSleepers.set(true);
             if (isAnyPolling()) {
@@ -107,6 +109,38 @@ final class CallerPolling {
         if (!result.isDone()) {
             idle.wake();
         }
+    }
+
+    /** Spins or sleeps on the sockets, depending on how long calls take. Returns false if other callers do that. */
+    private <T> boolean tryServe(final Polled source, final T subject, final Predicate<T> shouldStop, final long maxNs) {
+        if (!sleep.isPossible() || shouldStop.test(subject)) {
+            return trySpin(source, subject, shouldStop, maxNs);
+        }
+        final long startNs = System.nanoTime();
+        final boolean isSlow = sleep.isPreferred();
+        final boolean hasServed =
+                isSlow ? trySleep(subject, shouldStop, maxNs) : trySpin(source, subject, shouldStop, maxNs);
+        if (hasServed) {
+            sleep.onCallEnded(System.nanoTime() - startNs);
+        }
+        return hasServed;
+    }
+
+    private <T> boolean trySpin(final Polled source, final T subject, final Predicate<T> shouldStop, final long maxNs) {
+        final long spinMaxNs = Math.min(maxNs, POLL_MAX_NS);
+        return tryPoll(source, subject, shouldStop, spinMaxNs) || awaitTurn(subject, shouldStop, spinMaxNs);
+    }
+
+    private <T> boolean trySleep(final T subject, final Predicate<T> shouldStop, final long maxNs) {
+        if (!sleep.tryServe(() -> shouldStop.test(subject), maxNs)) {
+            return false;
+        }
+        if (hasSleepers.getAndSet(false)) {
+            idle.wake();
+        } else {
+            idle.onSleeperLeft();
+        }
+        return true;
     }
 
     /**
@@ -136,7 +170,7 @@ final class CallerPolling {
     }
 
     private <T> boolean tryPoll(final Polled source, final T subject, final Predicate<T> shouldStop, final long maxNs) {
-        if (Thread.currentThread().isInterrupted() || !idle.maySpin() || !pollers.tryAcquire()) {
+        if (Thread.currentThread().isInterrupted() || !idle.maySpin() || sleep.hasSleeper() || !pollers.tryAcquire()) {
             return false;
         }
         try {

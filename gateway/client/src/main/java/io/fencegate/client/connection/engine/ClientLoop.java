@@ -18,6 +18,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
@@ -61,6 +62,7 @@ public final class ClientLoop {
     private final Thread thread;
     private final LoopIdle idle;
     private final CallerPolling callers;
+    private final CallerSleep callerSleep = new CallerSleep(new SleeperLoop());
     private final UnsafeBuffer payloadView = new UnsafeBuffer();
     private final ClientSource source;
     private final long timeoutNs;
@@ -77,6 +79,7 @@ public final class ClientLoop {
     private volatile boolean isReconnecting;
     private volatile boolean hasConnected;
     private boolean hadProgress;
+    private boolean hadClientWork;
     private boolean hadCallbacks;
     private long cycledNs = System.nanoTime();
     private volatile boolean isClosed;
@@ -88,8 +91,9 @@ public final class ClientLoop {
         relay = source.sleeper() == null ? null : new RelaySleep(this, source.sleeper());
         thread = Callbacks.daemon(
                 "fencegate-connection", relay == null ? this::run : () -> RelaySleep.runCounted(this::run));
-        idle = new LoopIdle(thread, relay);
-        callers = new CallerPolling(this, idle, this::cycleForCaller);
+        idle = new LoopIdle(thread, relay, callerSleep);
+        callers = new CallerPolling(this, idle, this::cycleForCaller, callerSleep);
+        tasks.add(callerSleep);
     }
 
     /** Connects on the loop's thread, so that Aeron's threads are daemons too, and waits for the result. */
@@ -366,6 +370,7 @@ public final class ClientLoop {
         } finally {
             mutex.unlock();
         }
+        callerSleep.onUnlocked();
     }
 
     private void awaitMutex() {
@@ -454,6 +459,7 @@ public final class ClientLoop {
     /** The pool is new too, because a full heap may have left the old one half updated. */
     private void use(final FencegateClient connected) {
         windows = new WindowPool(LockWriter.WRITES_MAX, LockWriter.PAYLOADS_LENGTH_MAX);
+        callerSleep.use(source.newResponseWait());
         if (source.hasSequencer()) {
             connected.leaseCalls().link().engine().window(COMMAND_WINDOW);
         }
@@ -527,6 +533,7 @@ public final class ClientLoop {
             awaitsOnlyGrants &= tasks.get(i).awaitsOnlyGrants();
         }
         hadProgress = hasProgress;
+        hadClientWork = workCount > 0;
         idle.setResting(isResting);
         final boolean isQueued = awaitsOnlyGrants && !isResting && source.hasSequencer() && !isReconnecting;
         idle.setGrantSignal(isQueued ? sequencer().grantSignal() : null);
@@ -646,6 +653,38 @@ public final class ClientLoop {
                 started.complete(null);
                 stopped.complete(null);
             }
+        }
+    }
+
+    /** This loop, as a caller that sleeps on the sockets runs it. */
+    private final class SleeperLoop implements CallerSleep.Loop {
+        @Override
+        public long runLocked(final LongSupplier action) {
+            lock();
+            try {
+                return action.getAsLong();
+            } catch (final StackOverflowError overflow) {
+                isDamaged = true;
+                throw overflow;
+            } catch (final Error error) {
+                throw noteError(error);
+            } finally {
+                unlock(true);
+            }
+        }
+
+        @Override
+        public boolean isServing() {
+            return !isClosed && !isDamaged;
+        }
+
+        @Override
+        public boolean cycle() {
+            final boolean hadBacklog = sequencer().engine().hasBacklog();
+            ClientLoop.this.cycle();
+            // A task may start a command without reporting progress. An older backlog waits for a response.
+            final boolean hasNewCommand = !hadBacklog && sequencer().engine().hasBacklog();
+            return hadProgress || hadClientWork || hasNewCommand || locks.scheduler().hasReady();
         }
     }
 }

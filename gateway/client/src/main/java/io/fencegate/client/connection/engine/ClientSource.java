@@ -2,6 +2,7 @@ package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.link.ResponseWait;
 import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.relay.SocketWait;
 
@@ -39,6 +40,11 @@ public interface ClientSource extends AutoCloseable {
 
     /** Returns the last client's link to its proxy, or null. */
     default RelayLink relay() {
+        return null;
+    }
+
+    /** Returns what the last client's callers may sleep on, or null. With a single gateway, spinning serves them better. */
+    default ResponseWait newResponseWait() {
         return null;
     }
 

@@ -9,7 +9,8 @@ import java.util.concurrent.locks.LockSupport;
  * activity, because most responses wake nobody. Those to follows do, so they do not count as activity. So does the
  * grant of a queued acquire, and a loop that waits for nothing else sleeps at once.
  *
- * <p>Through a proxy every response wakes the thread, so it leaves its sleeps to a {@link RelaySleep}.
+ * <p>Through a proxy every response wakes the thread, so it leaves its sleeps to a {@link RelaySleep}. While a caller
+ * sleeps on the sockets, the thread stays off them, and only runs the timers.
  *
  * <p>One thread idles; any thread may call the other methods.
  */
@@ -31,6 +32,8 @@ final class LoopIdle {
     /** Null unless the connection uses a proxy. */
     private final RelaySleep relay;
 
+    private final CallerSleep callerSleep;
+
     private volatile long activeNs = System.nanoTime();
     private volatile long sleepMaxNs = SLEEP_MAX_NS;
 
@@ -50,9 +53,10 @@ final class LoopIdle {
     private volatile boolean hasCallerPolled;
     private volatile boolean isFollowerPolling;
 
-    LoopIdle(final Thread thread, final RelaySleep relay) {
+    LoopIdle(final Thread thread, final RelaySleep relay, final CallerSleep callerSleep) {
         this.thread = thread;
         this.relay = relay;
+        this.callerSleep = callerSleep;
     }
 
     /** Returns whether the loop and its callers may keep a core while they wait. */
@@ -85,6 +89,15 @@ final class LoopIdle {
     void onCallerLeft() {
         if (isRestingNow && sleepMaxNs == SLEEP_MAX_NS) {
             isRestingNow = false;
+            interruptSleep();
+        }
+    }
+
+    /** Makes the loop take over from a caller that has slept on the sockets, if anything else awaits a response. */
+    void onSleeperLeft() {
+        if (sleepMaxNs == SLEEP_MAX_NS) {
+            wake();
+        } else if (hasFollows()) {
             interruptSleep();
         }
     }
@@ -161,6 +174,12 @@ final class LoopIdle {
         final long nowNs = System.nanoTime();
         final long quietNs = nowNs - activeNs;
         if (standBy(nowNs)) {
+            return;
+        }
+        if (callerSleep.hasSleeper()) {
+            disarm();
+            isRestingNow = false;
+            LockSupport.parkNanos(SLEEP_MAX_NS);
             return;
         }
         if (relay != null) {

@@ -1,0 +1,121 @@
+package io.fencegate.client.link;
+
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.fencegate.codecs.wakeup.Doorbell;
+import io.fencegate.codecs.wakeup.LocalDriver;
+import java.io.UncheckedIOException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.concurrent.status.CountersReader;
+
+/**
+ * A {@link ResponseWait} on the sockets of an embedded media driver that has no other client. The status messages that
+ * open a sender's window wake nobody, so sleeps are short after flow control has stopped a sender.
+ *
+ * <p>{@link #prepare()} reads the driver's counters, so it must not be called once the driver is closing.
+ */
+public final class DriverWait implements ResponseWait {
+    private static final long SLEEP_MIN_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final int FLUSHES_MAX = 64;
+
+    private final LocalDriver driver;
+    private final CountersReader counters;
+
+    /** Null while released. */
+    private volatile Doorbell doorbell;
+
+    private volatile boolean isWoken;
+    private long senderStops;
+    private long senderStoppedNs = System.nanoTime();
+
+    private DriverWait(final LocalDriver driver, final CountersReader counters) {
+        this.driver = driver;
+        this.counters = counters;
+    }
+
+    /** Returns a wait on a driver's sockets, or null if the driver does not report its datagrams. */
+    public static ResponseWait of(final MediaDriver embedded) {
+        return LocalDriver.find(embedded.aeronDirectoryName())
+                .filter(local -> local.waiters().isEnabled())
+                .map(local -> new DriverWait(local, embedded.context().countersManager()))
+                .orElse(null);
+    }
+
+    @Override
+    public long prepare() {
+        if (doorbell == null) {
+            // Another duty cycle has to find what has arrived until now.
+            return tryOpen() ? 0 : UNAVAILABLE;
+        }
+        int flushes = 0;
+        long sentLength;
+        do {
+            sentLength = counter(SystemCounterDescriptor.BYTES_SENT);
+            if (!driver.tryFlush()) {
+                return SLEEP_MIN_NS;
+            }
+        } while (counter(SystemCounterDescriptor.BYTES_SENT) != sentLength && ++flushes < FLUSHES_MAX);
+        // A long send may have made room for a writer that met back pressure.
+        return flushes > 1 ? 0 : Math.max(SLEEP_MIN_NS, sinceSenderStoppedNs());
+    }
+
+    private long sinceSenderStoppedNs() {
+        final long nowNs = System.nanoTime();
+        final long stops = counter(SystemCounterDescriptor.SENDER_FLOW_CONTROL_LIMITS);
+        if (stops != senderStops) {
+            senderStops = stops;
+            senderStoppedNs = nowNs;
+        }
+        return nowNs - senderStoppedNs;
+    }
+
+    private long counter(final SystemCounterDescriptor descriptor) {
+        return counters.getCounterValue(descriptor.id());
+    }
+
+    private boolean tryOpen() {
+        try {
+            doorbell = new Doorbell();
+        } catch (final UncheckedIOException | OutOfMemoryError noDescriptorsOrDirectMemory) {
+            return false;
+        }
+        doorbell.watchSockets(true);
+        driver.addWatcher(doorbell);
+        // Any duty cycle of the driver may take a datagram from its socket, after the client has looked for it.
+        driver.waiters().setDataListener(this::wake);
+        return true;
+    }
+
+    @Override
+    public void sleep(final long timeoutNs) {
+        final long timeoutMs = TimeUnit.NANOSECONDS.toMillis(timeoutNs);
+        doorbell.arm();
+        if (!isWoken && timeoutMs > 0) {
+            doorbell.await(timeoutMs);
+        } else if (!isWoken) {
+            LockSupport.parkNanos(timeoutNs);
+        }
+        doorbell.disarm();
+        isWoken = false;
+    }
+
+    @Override
+    public void wake() {
+        isWoken = true;
+        final Doorbell opened = doorbell;
+        if (opened != null) {
+            opened.wake();
+        }
+    }
+
+    @Override
+    public void release() {
+        if (doorbell != null) {
+            driver.waiters().setDataListener(null);
+            driver.removeWatcher(doorbell);
+            doorbell.close();
+            doorbell = null;
+        }
+    }
+}
