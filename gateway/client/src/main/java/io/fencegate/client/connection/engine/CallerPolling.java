@@ -53,6 +53,10 @@ final class CallerPolling {
         return pollers.availablePermits() < POLLERS_MAX || sleep.hasSleeper();
     }
 
+    boolean areCallsSlow() {
+        return sleep.isPossible() && sleep.isPreferred();
+    }
+
     /** A duty cycle has advanced another thread's request. If a caller ran it, the background thread must continue. */
     void onWorkForOthers() {
         if (isAnyPolling() && !hasSleepers.get()) {

@@ -82,6 +82,9 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     /** Completes when the extension in flight has ended, with whether it was confirmed. Null if there is none. */
     private CompletableFuture<Boolean> extension;
 
+    /** Only the first acquire may overlap the release of the slot's previous tenure. */
+    private boolean hasStartedAcquire;
+
     private boolean isPaused;
     private boolean isQueueing;
     private boolean isRenewalOverdue;
@@ -126,11 +129,18 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
         if (waiter.isDone() && !mayBeGranted) {
             return Step.FINISH;
         }
-        if (loop.isReconnecting()) {
+        final Tenure releasing = slot.predecessor();
+        if (loop.isReconnecting() || releasing != null && hasStartedAcquire) {
             return step;
         }
+        hasStartedAcquire = true;
         isQueueing = !waiter.isDone() && waiter.mayWait;
-        lease().acquire(waiter.request.firstTtlMs(), isQueueing ? QUEUE_WAIT_MS : 0, nowNs);
+        final long waitMs = isQueueing ? QUEUE_WAIT_MS : 0;
+        if (releasing == null) {
+            lease().acquire(waiter.request.firstTtlMs(), waitMs, nowNs);
+        } else {
+            lease().acquireDuringRelease(releasing.grant(), waiter.request.firstTtlMs(), waitMs, nowNs);
+        }
         return Step.ACQUIRING;
     }
 
@@ -530,6 +540,19 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     @Override
     boolean isReleasing() {
         return step == Step.RELEASING;
+    }
+
+    /** An acquire that overtakes the release renews this lease, so its TTL must not be longer. */
+    @Override
+    boolean mayOverlap(final Waiter next) {
+        return isReleasing()
+                && waiter.request.isSingleWrite()
+                && granted == grant()
+                && !isLost()
+                && firstReleaseFailure == null
+                && next != waiter
+                && next.mayWait
+                && next.request.firstTtlMs() <= waiter.request.firstTtlMs();
     }
 
     @Override

@@ -9,7 +9,8 @@ import java.util.Set;
  * The queue of one connection's threads for one name. Guarded by the loop's mutex.
  *
  * <p>All threads share a clientId, and the sequencer returns a holder its own grant. So the slot runs one
- * {@link Tenure} at a time, to its end: that gives every tenure a new token.
+ * {@link Tenure} at a time, to its end: that gives every tenure a new token. Only the release of a single write
+ * overlaps the next acquire, which then refuses the old token.
  *
  * <p>Its table runs it only after {@link #run()} or at a time passed to {@link #hasPassed}.
  */
@@ -23,6 +24,10 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     private Set<Waiter> others;
 
     private Tenure tenure;
+
+    /** The previous tenure while its release overlaps the current one, or else null. */
+    private Tenure predecessor;
+
     private long closingNs;
     private boolean isClosing;
     private boolean isDisplaced;
@@ -137,6 +142,10 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         return tenure;
     }
 
+    Tenure predecessor() {
+        return predecessor;
+    }
+
     boolean isHeld() {
         return isOwned() && !tenure.isLost() || isOnlyRetained();
     }
@@ -167,7 +176,8 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
 
     /** Advances the tenure, and starts the next one when it is done. Returns whether there was progress. */
     boolean work(final long nowNs) {
-        boolean hasProgress = tenure != null && tenure.work(nowNs);
+        boolean hasProgress = workPredecessor(nowNs);
+        hasProgress |= tenure != null && tenure.work(nowNs);
         if (isOwned() || isOnlyRetained()) {
             superviseHolder(nowNs);
         }
@@ -175,7 +185,15 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
             resumeWaitingRetainer();
         }
         final Waiter next = nextWaiter(nowNs);
-        if (tenure != null && !tenure.isDone()) {
+        if (mayOverlap(next)) {
+            // In this order a full heap leaves the slot as it was.
+            final Tenure successor = table.newTenure(this, next);
+            predecessor = tenure;
+            tenure = successor;
+            tenure.work(nowNs);
+            return true;
+        }
+        if (predecessor != null || tenure != null && !tenure.isDone()) {
             return hasProgress;
         }
         if (isDisplaced) {
@@ -193,6 +211,21 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
             isDisplaced = false;
             hasProgress |= tenure.work(nowNs);
             run();
+        }
+        return hasProgress;
+    }
+
+    private boolean mayOverlap(final Waiter next) {
+        return next != null && tenure != null && predecessor == null && !loop.isClosed() && tenure.mayOverlap(next);
+    }
+
+    private boolean workPredecessor(final long nowNs) {
+        if (predecessor == null) {
+            return false;
+        }
+        final boolean hasProgress = predecessor.work(nowNs);
+        if (predecessor.isDone()) {
+            predecessor = null;
         }
         return hasProgress;
     }
@@ -282,6 +315,9 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     }
 
     void onClientGone(final String reason) {
+        if (predecessor != null) {
+            predecessor.onClientGone(reason);
+        }
         if (tenure != null) {
             tenure.onClientGone(reason);
         }

@@ -36,6 +36,9 @@ public final class LockTable implements Task {
     /** Linked in advance, because it also runs when the heap is full. */
     private static final Function<Waiter, Tenure> CANCEL_MINIMUM = LockTable::cancelMinimum;
 
+    /** When the last {@link SingleWrite} ended. It needs no mutex. */
+    volatile long singleWriteEndedNs = System.nanoTime() - LoopIdle.LINGER_NS;
+
     private final Map<String, LockSlot> slots = new HashMap<>();
     private final WakeupScheduler<LockSlot> scheduler = new WakeupScheduler<>();
     private final Queue<LockSlot> sweepOrder = new ArrayDeque<>();

@@ -17,6 +17,9 @@ import java.util.concurrent.locks.LockSupport;
 final class LoopIdle {
     static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    /** How long a request may wait for the caller's next one. */
+    static final long LINGER_NS = TimeUnit.MICROSECONDS.toNanos(500);
+
     /** Just under the time after which an embedded driver stops relying on its client's polls. */
     private static final long REST_MAX_NS = TimeUnit.MILLISECONDS.toNanos(35);
 
@@ -48,6 +51,7 @@ final class LoopIdle {
 
     private volatile long burstPolledNs = activeNs - BURST_GAP_NS;
     private volatile long burstStartNs = burstPolledNs;
+    private volatile long lingerEndNs = activeNs;
     private volatile boolean isStandingBy;
     private volatile boolean isRestingNow;
     private volatile boolean hasCallerPolled;
@@ -150,6 +154,11 @@ final class LoopIdle {
         }
     }
 
+    /** Makes the loop leave the duty cycles to its callers for {@link #LINGER_NS}, even if it is woken. */
+    void linger() {
+        lingerEndNs = System.nanoTime() + LINGER_NS;
+    }
+
     /** Ends a sleep, and keeps the next ones short. */
     void wake() {
         activeNs = System.nanoTime();
@@ -169,6 +178,15 @@ final class LoopIdle {
     }
 
     void idle(final boolean hasWorked) {
+        sleep(hasWorked);
+        // Read once, so that a series of calls cannot keep the loop from running.
+        final long endNs = lingerEndNs;
+        for (long leftNs = endNs - System.nanoTime(); leftNs > 0; leftNs = endNs - System.nanoTime()) {
+            LockSupport.parkNanos(leftNs);
+        }
+    }
+
+    private void sleep(final boolean hasWorked) {
         // An interrupt from the host would turn every sleep into a spin.
         Thread.interrupted();
         final long nowNs = System.nanoTime();

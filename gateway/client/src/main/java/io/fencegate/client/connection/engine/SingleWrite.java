@@ -19,10 +19,14 @@ final class SingleWrite<T> {
     private final LockTable locks;
     private final Function<LockWriter, T> write;
 
+    /** Whether this call has followed another at once, so that one more is likely. */
+    private final boolean isInSeries;
+
     SingleWrite(final ClientLoop loop, final LockTable locks, final Function<LockWriter, T> write) {
         this.loop = loop;
         this.locks = locks;
         this.write = write;
+        isInSeries = loop.callers().areCallsSlow() && System.nanoTime() - locks.singleWriteEndedNs < LoopIdle.LINGER_NS;
     }
 
     T run(final LockRequest request) throws InterruptedException {
@@ -66,13 +70,25 @@ final class SingleWrite<T> {
     /** A full heap must neither hide the write's outcome nor keep the lock, which the application cannot release. */
     private void release(final Tenure tenure) {
         try {
-            sendRelease(tenure);
+            if (isInSeries && !loop.locked(tenure.slot, LockSlot::hasWaiter)) {
+                deferRelease(tenure);
+            } else {
+                sendRelease(tenure);
+            }
+            locks.singleWriteEndedNs = System.nanoTime();
         } catch (final Error error) {
             tenure.waiter.hasFailedToRelease = true;
             if (!Heap.isExhaustion(error)) {
                 throw error;
             }
         }
+    }
+
+    /** Leaves the release to the next call's duty cycle. Alone, it would start a sync that the next acquire must wait out. */
+    private void deferRelease(final Tenure tenure) {
+        loop.idle().linger();
+        loop.locked(tenure, tenure.latestHold(), Tenure::drop);
+        loop.idle().interruptSleep();
     }
 
     /** Sends the release on this thread. Any later duty cycle takes its response, unless another thread waits for it. */

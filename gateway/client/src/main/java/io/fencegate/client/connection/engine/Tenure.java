@@ -84,6 +84,11 @@ public abstract class Tenure {
         return false;
     }
 
+    /** Whether only a release in the background is left, which the next waiter's acquire need not wait for. */
+    boolean mayOverlap(final Waiter next) {
+        return false;
+    }
+
     /** Lets the release go ahead at once, because the application never got the lock. */
     void cancelMinimum() {}
 

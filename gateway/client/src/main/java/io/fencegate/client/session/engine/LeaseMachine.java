@@ -65,6 +65,10 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
     private long waitMs;
     private long repeatedRequestId;
     private long releaseDelayMs;
+
+    /** The token of a lease whose release the acquire may overtake, or 0. */
+    private long releasingToken;
+
     private boolean isCancelled;
     private boolean isAbandoned;
     private boolean isShared;
@@ -81,6 +85,17 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
     /** Starts to acquire the lease. A wait of 0 does not queue. */
     public void acquire(final long leaseTtlMs, final long queueWaitMs, final long realNs) {
         acquireAs(engine.clientId(), leaseTtlMs, queueWaitMs, realNs);
+    }
+
+    /**
+     * Like {@link #acquire}, while another machine's release of the resource is in flight, so that the two can share a
+     * commit. An acquire that overtakes the release gets the lease that is about to end. The result is then
+     * {@link State#CANCELLED}, and the next acquire has to wait for the release.
+     */
+    public void acquireDuringRelease(
+            final Grant releasing, final long leaseTtlMs, final long queueWaitMs, final long realNs) {
+        acquire(leaseTtlMs, queueWaitMs, realNs);
+        releasingToken = releasing.token();
     }
 
     /** Like {@link #acquire}, for another holder than the engine's client. */
@@ -214,6 +229,7 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
         heal = null;
         keeper = null;
         release = null;
+        releasingToken = 0;
         isCancelled = false;
     }
 
@@ -278,10 +294,12 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
         } while ((acquire.state() != before || next != null) && !acquire.isDone());
         if (acquire.isDone()) {
             engine.session().forget(acquire.acquire());
-            grant = acquire.state() == AcquireSession.State.GRANTED ? acquire.grant() : null;
+            final boolean isGranted = acquire.state() == AcquireSession.State.GRANTED
+                    && acquire.acquire().answer().token() != releasingToken;
+            grant = isGranted ? acquire.grant() : null;
             end(
                     switch (acquire.state()) {
-                        case GRANTED -> State.GRANTED;
+                        case GRANTED -> isGranted ? State.GRANTED : State.CANCELLED;
                         case REFUSED -> State.REFUSED;
                         case CANCELLED -> State.CANCELLED;
                         default -> State.TIMED_OUT;
