@@ -243,7 +243,7 @@ public final class HeldLock implements AutoCloseable {
 
     /**
      * Appends a record without waiting for the response. Records are appended in call order. The call blocks while 256
-     * writes or 128 KiB are unacknowledged. If it throws, nothing was written. If the application does not take a
+     * writes or 1 MiB are unacknowledged. If it throws, nothing was written. If the application does not take a
      * failure from the future, {@link #close()} throws it.
      *
      * @param payload the record, which is copied

@@ -24,6 +24,9 @@ final class TlsSocket extends ProxySocket {
     private static final int RECEIVED_LENGTH_INITIAL = 2 * 1024;
     private static final int BUFFER_LENGTH_MAX = 2 * CHUNK_LENGTH;
 
+    /** The records of the longest payload share a system call. */
+    private static final int RECORDS_PER_WRITE = 4;
+
     private final SSLEngine engine;
     private ByteBuffer received = ByteBuffer.allocate(RECEIVED_LENGTH_INITIAL);
     private ByteBuffer encrypted;
@@ -81,6 +84,24 @@ final class TlsSocket extends ProxySocket {
         return false;
     }
 
+    /** Appends more records after a full one. Only a connection that has such output gets the longer buffer. */
+    private void encryptMore() throws SSLException {
+        final int recordLengthMax = engine.getSession().getPacketBufferSize();
+        if (encrypted.capacity() < RECORDS_PER_WRITE * recordLengthMax) {
+            encrypted = ByteBuffer.allocate(RECORDS_PER_WRITE * recordLengthMax).put(encrypted.flip());
+        }
+        boolean hasProgress = true;
+        while (hasProgress && !output.isEmpty() && encrypted.remaining() >= recordLengthMax) {
+            final SSLEngineResult result = engine.wrap(output.first(CHUNK_LENGTH), encrypted);
+            output.skip(result.bytesConsumed());
+            hasProgress = isPlainData(result);
+        }
+    }
+
+    private static boolean isPlainData(final SSLEngineResult result) {
+        return result.bytesConsumed() > 0 && result.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING;
+    }
+
     /** Returns false if there is nothing to send, or the handshake waits for the proxy. */
     private boolean encryptNext() throws IOException {
         if (output.isEmpty() && engine.getHandshakeStatus() != HandshakeStatus.NEED_WRAP) {
@@ -88,8 +109,11 @@ final class TlsSocket extends ProxySocket {
         }
         final ByteBuffer plain = output.first(unverifiedHost == null ? CHUNK_LENGTH : 0);
         final SSLEngineResult result = engine.wrap(plain, encrypted.clear());
-        encrypted.flip();
         output.skip(result.bytesConsumed());
+        if (!output.isEmpty() && isPlainData(result)) {
+            encryptMore();
+        }
+        encrypted.flip();
         if (result.getStatus() == Status.BUFFER_OVERFLOW && encrypted.capacity() < BUFFER_LENGTH_MAX) {
             encrypted = ByteBuffer.allocate(BUFFER_LENGTH_MAX).flip();
             return true;

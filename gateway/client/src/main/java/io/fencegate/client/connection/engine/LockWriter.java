@@ -40,7 +40,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class LockWriter implements Polled {
     static final int WRITES_MAX = 256;
-    static final int PAYLOADS_LENGTH_MAX = 128 << 10;
+    static final int PAYLOADS_LENGTH_MAX = 1 << 20;
 
     /** The state machine never gives up: timeouts are applied here. */
     private static final long NO_TIMEOUT_NS = Long.MAX_VALUE / 4;

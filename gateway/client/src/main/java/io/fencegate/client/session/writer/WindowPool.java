@@ -10,7 +10,9 @@ import java.util.Deque;
 public final class WindowPool {
     private static final int WRITES_INITIAL = 2;
     private static final int PAYLOADS_LENGTH_INITIAL = 256;
-    private static final int FOOTPRINT_MAX = 2 << 20;
+
+    /** Enough for a hundred threads that each write the longest payload. A new window would cost more than its write. */
+    private static final int FOOTPRINT_MAX = 8 << 20;
 
     private final Deque<WriteWindow> free = new ArrayDeque<>();
     private final int writesMax;
