@@ -143,8 +143,8 @@ public final class FencedMutex {
      * Acquires the lock, appends one record and releases the lock. It waits as {@link #acquire()} does, but usually for
      * two round trips in all instead of four. Earlier holders are fenced when it returns.
      *
-     * <p>The release completes in the background. This connection's next acquire of the name and its close wait for
-     * it; another connection may still find the lock taken.
+     * <p>The release completes in the background. This connection's next acquire of the name follows it, and its close
+     * waits for it; another connection may still find the lock taken.
      *
      * @param payload the record
      * @return the receipt

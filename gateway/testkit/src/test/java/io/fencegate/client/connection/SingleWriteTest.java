@@ -88,6 +88,22 @@ class SingleWriteTest {
         assertTrue(other.mutex("released").tryAcquire(Duration.ZERO).isPresent());
     }
 
+    /** Over UDP the caller sleeps on its sockets, and leaves each release to its next call. The last has none. */
+    @Test
+    void aSeriesHasATokenForEachCallAndEndsWithARelease() throws InterruptedException {
+        try (FencegateConnection own = FencegateConnection.connect(servers.udpUrl())) {
+            final FencedMutex mutex = own.mutex("series", Duration.ofHours(1));
+            for (int i = 0; i < 40; i++) {
+                assertEquals(i, mutex.write(bytes(i)).offset());
+            }
+            other.mutex("series").acquire().close();
+            Await.until(() -> own.activeNames() == 0);
+        }
+        final Set<Long> tokens = new HashSet<>();
+        gate.read("series", 0, record -> tokens.add(record.token()));
+        assertEquals(40, tokens.size());
+    }
+
     @Test
     void itWaitsForTheHolderAndThenFencesIt() throws Exception {
         try (HeldLock held = other.mutex("taken").acquire()) {

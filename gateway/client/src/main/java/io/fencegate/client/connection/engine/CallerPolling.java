@@ -21,6 +21,9 @@ final class CallerPolling {
     /** The longest that a caller polls for its own result. */
     static final long POLL_MAX_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
+    /** The longest that a caller sleeps on the sockets. The background thread then takes over. */
+    private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private static final long YIELD_MAX_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long YIELD_SUSPENSION_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int POLLERS_MAX = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
@@ -136,7 +139,7 @@ final class CallerPolling {
     }
 
     private <T> boolean trySleep(final T subject, final Predicate<T> shouldStop, final long maxNs) {
-        if (!sleep.tryServe(() -> shouldStop.test(subject), maxNs)) {
+        if (!sleep.tryServe(() -> shouldStop.test(subject), Math.min(maxNs, SLEEP_MAX_NS))) {
             return false;
         }
         if (hasSleepers.getAndSet(false)) {

@@ -23,9 +23,6 @@ final class CallerSleep implements Task {
     /** The descriptors are kept for this long after a call. A socket that is closed meanwhile stays open until then. */
     static final long KEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** A caller that waits longer leaves its request to the background thread. */
-    private static final long WAIT_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
     private static final int CYCLES_MAX = 8;
 
     /** What this class needs from its {@link ClientLoop}. */
@@ -91,7 +88,7 @@ final class CallerSleep implements Task {
             return false;
         }
         try {
-            serve(shouldStop, System.nanoTime() + Math.min(maxNs, WAIT_MAX_NS));
+            serve(shouldStop, System.nanoTime() + maxNs);
         } finally {
             leftNs = System.nanoTime();
             sleeper.set(null);
