@@ -119,14 +119,15 @@ final class CallerPolling {
     }
 
     /** Spins or sleeps on the sockets, depending on how long calls take. Returns false if other callers do that. */
-    private <T> boolean tryServe(final Polled source, final T subject, final Predicate<T> shouldStop, final long maxNs) {
+    private <T> boolean tryServe(
+            final Polled source, final T subject, final Predicate<T> shouldStop, final long maxNs) {
         if (!sleep.isPossible() || shouldStop.test(subject)) {
             return trySpin(source, subject, shouldStop, maxNs);
         }
         final long startNs = System.nanoTime();
-        final boolean isSlow = sleep.isPreferred();
-        final boolean hasServed =
-                isSlow ? trySleep(subject, shouldStop, maxNs) : trySpin(source, subject, shouldStop, maxNs);
+        final boolean hasServed = sleep.isPreferred()
+                ? trySleep(subject, shouldStop, maxNs)
+                : trySpin(source, subject, shouldStop, maxNs);
         if (hasServed) {
             sleep.onCallEnded(System.nanoTime() - startNs);
         }

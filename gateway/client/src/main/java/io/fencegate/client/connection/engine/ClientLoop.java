@@ -684,7 +684,10 @@ public final class ClientLoop {
             ClientLoop.this.cycle();
             // A task may start a command without reporting progress. An older backlog waits for a response.
             final boolean hasNewCommand = !hadBacklog && sequencer().engine().hasBacklog();
-            return hadProgress || hadClientWork || hasNewCommand || locks.scheduler().hasReady();
+            return hadProgress
+                    || hadClientWork
+                    || hasNewCommand
+                    || locks.scheduler().hasReady();
         }
     }
 }

@@ -228,7 +228,7 @@ final class LoopIdle {
     }
 
     private void idleOnSocket(final boolean hasWorked, final long quietNs) {
-        if (quietNs < YIELD_NS && grantSignal == null && maySpin()) {
+        if (quietNs < YIELD_NS && grantSignal == null && maySpin() && !callerSleep.isPreferred()) {
             Thread.yield();
         } else if (hasWorked || !relay.isShared()) {
             relay.sleep();
