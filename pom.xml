@@ -189,8 +189,9 @@
         <!-- Flags of those JVMs, and of the processes that tests start with the flags of their own JVM. Each lives for seconds,
              on two cores: the optimising compiler costs it more than it gives. -->
         <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Djava.lang.Integer.IntegerCache.high=16384</test.jvm.flags>
-        <!-- A media driver fills its counters file at each start. This makes it 16 MiB instead of 46, for 16,384 counters. -->
-        <test.driver.flags>-Daeron.counters.buffer.length=2m</test.driver.flags>
+        <!-- A media driver fills its counters file at each start. This makes it 16 MiB instead of 46, for 16,384 counters.
+             Like a service's, it may use UDP segmentation offload. -->
+        <test.driver.flags>-Daeron.counters.buffer.length=2m --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</test.driver.flags>
         <!-- Long forms run with -Pfull: tests tagged "full", and all cases of tests that read tests.full. -->
         <tests.full>false</tests.full>
         <!-- Tests tagged "system" run with -Psystem: they start real servers or processes, or take many seconds. -->

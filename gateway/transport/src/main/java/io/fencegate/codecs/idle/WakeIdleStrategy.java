@@ -33,6 +33,7 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
 
     private long spinMaxNs;
     private long spinNs;
+    private long sleepMinMs = 1;
     private long sleepMaxMs = SLEEP_MAX_MS;
     private long lastWakeUpNs;
     private long activeNs;
@@ -60,6 +61,12 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
     /** Returns a strategy that never spins, for a housekeeping thread that is never woken. */
     public static WakeIdleStrategy timerOnly() {
         return new WakeIdleStrategy(new ParkSignal(), 0);
+    }
+
+    /** Makes the timeouts grow from {@code minMs} on, for a thread that is woken for all urgent work. */
+    public WakeIdleStrategy sleepAtLeast(final long minMs) {
+        sleepMinMs = minMs;
+        return this;
     }
 
     /** Limits the timeout of the following sleeps to {@code maxMs}, which must be at least 1. */
@@ -132,7 +139,7 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
     private void sleep(final long waitedNs) {
         final long startNs = clock.nanoTime();
         final boolean rests = mayRest && sleepMaxMs == SLEEP_MAX_MS && startNs - activeNs > REST_AFTER_NS;
-        final long timeoutMs = Math.max(TimeUnit.NANOSECONDS.toMillis(waitedNs) * SLEEP_GROWTH, 1);
+        final long timeoutMs = Math.max(TimeUnit.NANOSECONDS.toMillis(waitedNs) * SLEEP_GROWTH, sleepMinMs);
         final boolean isWoken = signal.await(Math.min(timeoutMs, rests ? REST_MAX_MS : sleepMaxMs));
         final long endNs = clock.nanoTime();
         final boolean isShort = isWoken && waitedNs + endNs - startNs < spinMaxNs;

@@ -1,5 +1,6 @@
 package io.fencegate.codecs.wakeup;
 
+import io.fencegate.transport.driver.SocketWatcher;
 import io.fencegate.codecs.idle.WakeSignal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +36,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The owner is the consumer of {@link WakeSignal}. Any thread may add and remove sockets. Accepting a ringer
  * allocates.
  */
-public final class Doorbell implements WakeSignal, AutoCloseable {
+public final class Doorbell implements WakeSignal, SocketWatcher, AutoCloseable {
     /** Ringers are accepted only when the owner goes to sleep. */
     private static final int BACKLOG = 4096;
 
@@ -149,24 +150,43 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
 
     /** Finds the readable sockets without sleeping, unless the owner has done so, or has slept, in the last {@code ageMaxNs}. */
     void checkSockets(final long ageMaxNs) {
-        if (System.nanoTime() - selectedNs < ageMaxNs || !selecting.tryLock()) {
-            return;
+        if (System.nanoTime() - selectedNs >= ageMaxNs) {
+            awaitSockets(0);
+        }
+    }
+
+    /**
+     * Like {@link #await}, but finds the readable sockets even if it does not sleep.
+     *
+     * @param timeoutMs 0 not to sleep
+     * @return whether a watched socket is readable
+     */
+    public boolean awaitSockets(final long timeoutMs) {
+        if (!selecting.tryLock()) {
+            return false;
         }
         try {
-            select(0);
+            select(isArmed() ? timeoutMs : 0);
+            return !readable.isEmpty();
         } catch (final IOException ex) {
-            throw new UncheckedIOException("cannot poll a selector", ex);
+            throw new UncheckedIOException("cannot wait on a selector", ex);
         } finally {
             selecting.unlock();
         }
     }
 
-    /** Returns whether a watched socket had a datagram at the last select, and has not been found empty since. */
-    boolean isReadable(final DatagramChannel socket) {
+    /** Arms the doorbell, and returns whether it was not armed, as after a ring. */
+    public boolean rearm() {
+        return state.getAndSetInt(0, DoorbellAddress.ARMED) != DoorbellAddress.ARMED;
+    }
+
+    @Override
+    public boolean isReadable(final DatagramChannel socket) {
         return readable.contains(socket);
     }
 
-    void onEmpty(final DatagramChannel socket) {
+    @Override
+    public void onEmpty(final DatagramChannel socket) {
         readable.remove(socket);
     }
 
@@ -203,6 +223,7 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
     }
 
     /** Adds a socket that its owner reads and closes. */
+    @Override
     public void addSocket(final SelectableChannel socket) {
         synchronized (sockets) {
             try {
@@ -217,6 +238,7 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
     /**
      * Returns once the selector has deregistered the socket; until then, closing the socket would not free its port.
      */
+    @Override
     public void removeSocket(final SelectableChannel socket) {
         final SelectionKey key = socket.keyFor(selector);
         synchronized (sockets) {

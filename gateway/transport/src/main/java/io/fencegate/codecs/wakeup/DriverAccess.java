@@ -30,17 +30,22 @@ public final class DriverAccess implements AutoCloseable {
 
     /** Wakes the driver's own thread, for a command or to move a publication's limit. */
     public void wake() {
-        ringer.ring();
+        if (local == null || !local.isPollersThread()) {
+            ringer.ring();
+        }
     }
 
     /**
      * Call after publishing a UDP message. If the client polls a local driver, the message is sent by the next poll.
      */
     public void onPublished() {
+        if (local != null && local.isPollersThread()) {
+            return;
+        }
         hasPublished = true;
         if (local == null || !local.isPolled()) {
             ringer.ring();
-        } else if (local.isCrowded()) {
+        } else if (local.isCrowded() || local.poller() != null) {
             local.handBack();
         }
     }
@@ -90,7 +95,7 @@ public final class DriverAccess implements AutoCloseable {
 
     /** Sends and receives, if the driver is in this process and has few users. */
     public void poll() {
-        if (local != null && !local.isCrowded()) {
+        if (local != null && !local.isPollersThread() && !local.isCrowded()) {
             if (hasPublished || !local.wasJustPolledByOther(this)) {
                 local.poll(this);
             }

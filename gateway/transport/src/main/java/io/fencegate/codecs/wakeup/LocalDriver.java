@@ -1,5 +1,8 @@
 package io.fencegate.codecs.wakeup;
 
+import io.fencegate.transport.driver.SocketWatcher;
+import io.fencegate.transport.driver.DriverPoller;
+import java.util.function.IntConsumer;
 import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
@@ -43,13 +46,16 @@ public final class LocalDriver {
     /** The executor is not woken to resolve a name again. */
     private static final long EXECUTOR_SLEEP_MAX_MS = 200;
 
+    /** An attached thread hands the driver back before it blocks, so the driver's own thread rarely has to notice. */
+    private static final long ATTACHED_STANDBY_MS = 2 * DriverPoller.SLEEP_MAX_MS;
+
     private static final Map<Path, LocalDriver> RUNNING = new ConcurrentHashMap<>();
 
     private final SharedAgent agent = new SharedAgent();
     private final ResponseWaiters waiters = new ResponseWaiters();
     private final CommandTraffic commands = new CommandTraffic();
     private final List<DatagramChannel> sockets = new ArrayList<>();
-    private final List<Doorbell> watchers = new ArrayList<>();
+    private final List<SocketWatcher> watchers = new ArrayList<>();
     private final AtomicBoolean wasPolled = new AtomicBoolean();
     private final AtomicReference<DriverAccess> idlePoller = new AtomicReference<>();
     private final AtomicLong repeatNs = new AtomicLong();
@@ -58,6 +64,7 @@ public final class LocalDriver {
     private final long standbyMs;
     private final DoorbellRinger gateway;
     private volatile Doorbell doorbell;
+    private volatile DriverPoller poller;
     private volatile AgentLoan pollerLoan;
     private volatile boolean isStandingBy;
     private WakeIdleStrategy idle;
@@ -131,14 +138,81 @@ public final class LocalDriver {
 
     /** Returns whether the driver's current duty cycle should read a receive socket. */
     public boolean shouldRead(final DatagramChannel socket) {
-        return selectingThread != Thread.currentThread() || selectingWatcher.isReadable(socket);
+        final SocketWatcher watcher = currentWatcher();
+        return watcher == null || watcher.isReadable(socket);
     }
 
     /** Called by the driver when it has found a receive socket empty. */
     public void onSocketEmpty(final DatagramChannel socket) {
-        if (selectingThread == Thread.currentThread()) {
-            selectingWatcher.onEmpty(socket);
+        final SocketWatcher watcher = currentWatcher();
+        if (watcher != null) {
+            watcher.onEmpty(socket);
         }
+    }
+
+    /** Returns the selector that finds readable sockets for the calling thread, or null. */
+    private SocketWatcher currentWatcher() {
+        if (isPollersThread()) {
+            return poller.watcher();
+        }
+        return selectingThread == Thread.currentThread() ? selectingWatcher : null;
+    }
+
+    /**
+     * Makes the calling thread the one that runs this driver, until its watcher is {@linkplain #detach detached}. It must
+     * send at least every {@link DriverPoller#SLEEP_MAX_MS}. Its connections no longer poll the driver themselves.
+     *
+     * @param onTraffic gets the stream ID of each datagram with a payload, inside the driver's duty cycle
+     * @return empty if another thread has done so
+     */
+    public synchronized Optional<DriverPoller> attach(final SocketWatcher watcher, final IntConsumer onTraffic) {
+        if (poller != null) {
+            return Optional.empty();
+        }
+        if (!watchers.contains(watcher)) {
+            watchers.add(watcher);
+            sockets.forEach(watcher::addSocket);
+        }
+        poller = new DriverPoller(agent, commands, watcher, onTraffic, () -> wasPolled.setRelease(true));
+        return Optional.of(poller);
+    }
+
+    /** Removes the driver's sockets from a watcher whose thread has stopped polling, or is the caller. */
+    public synchronized void detach(final SocketWatcher watcher) {
+        if (watchers.remove(watcher)) {
+            sockets.forEach(watcher::removeSocket);
+        }
+        if (poller != null && poller.watcher() == watcher) {
+            poller = null;
+            handBack();
+        }
+    }
+
+    /** {@return the poller of the attached thread, or null} */
+    public DriverPoller poller() {
+        return poller;
+    }
+
+    /** Called by the driver once it has stored a datagram with a payload. */
+    public void onReceived(final int streamId) {
+        final DriverPoller attached = poller;
+        if (attached != null) {
+            attached.onReceived(streamId);
+        }
+    }
+
+    /** Called by the driver for a setup message. */
+    public void onSetup() {
+        final DriverPoller attached = poller;
+        if (attached != null) {
+            attached.onSetup();
+        }
+    }
+
+    /** Returns whether the calling thread is attached. */
+    public boolean isPollersThread() {
+        final DriverPoller attached = poller;
+        return attached != null && attached.isCurrentThread();
     }
 
     /** Adds to the number of connections that use this driver. */
@@ -167,8 +241,8 @@ public final class LocalDriver {
 
     /** Returns whether another connection has found no work a moment ago, so that a poll would only repeat that. */
     boolean wasJustPolledByOther(final DriverAccess connection) {
-        final DriverAccess poller = idlePoller.get();
-        return poller != null && poller != connection && System.nanoTime() - repeatNs.get() < 0;
+        final DriverAccess last = idlePoller.get();
+        return last != null && last != connection && System.nanoTime() - repeatNs.get() < 0;
     }
 
     /** Makes the driver's thread take over at once. Call it when you stop polling. */
@@ -243,9 +317,7 @@ public final class LocalDriver {
 
     /** Removes the driver's sockets from a doorbell that is about to be closed. */
     public synchronized void removeWatcher(final Doorbell watcher) {
-        if (watchers.remove(watcher)) {
-            sockets.forEach(watcher::removeSocket);
-        }
+        detach(watcher);
     }
 
     /** Called by the driver when it starts to receive on a socket. */
@@ -306,7 +378,7 @@ public final class LocalDriver {
     }
 
     private void standBy() {
-        if (!wasPolled.getAndSet(false) || doorbell.await(standbyMs)) {
+        if (!wasPolled.getAndSet(false) || doorbell.await(poller == null ? standbyMs : ATTACHED_STANDBY_MS)) {
             doorbell.disarm();
             isStandingBy = false;
         }

@@ -32,6 +32,7 @@ public final class CommandTraffic {
     private int commandsReadOffset;
     private int eventsEndOffset;
     private long seen;
+    private volatile long changedNs = System.nanoTime();
 
     /** Creates an instance that wakes nothing until it is opened. */
     public CommandTraffic() {}
@@ -54,8 +55,20 @@ public final class CommandTraffic {
         final long sum = file.getLongVolatile(commandsReadOffset) + file.getLongVolatile(eventsEndOffset);
         if (sum != seen) {
             seen = sum;
+            changedNs = System.nanoTime();
             signals.forEach(WakeSignal::wake);
         }
+    }
+
+    /** Returns when {@link #check()} last found a command or an event. */
+    long changedNs() {
+        return changedNs;
+    }
+
+    /** Returns whether a client has written a command that the driver has not read. */
+    synchronized boolean hasUnread() {
+        final int writtenOffset = commandsReadOffset - RingBufferDescriptor.HEAD_POSITION_OFFSET + RingBufferDescriptor.TAIL_POSITION_OFFSET;
+        return file != null && file.getLongVolatile(writtenOffset) != file.getLongVolatile(commandsReadOffset);
     }
 
     /** Starts to watch a driver that has created its files. If that fails, the threads find their work on timers. */

@@ -31,7 +31,14 @@ public final class SharedAgent {
 
     private final AtomicBoolean isLocked = new AtomicBoolean(true);
     private Agent agent;
+    private final Step dutyCycle = () -> agent.doWork();
     private Throwable failure;
+
+    /** Work on the agent's state that returns a work count. */
+    @FunctionalInterface
+    interface Step {
+        int run() throws Throwable;
+    }
 
     /**
      * Wraps the factory for {@link AgentRunner#startOnThread(AgentRunner, ThreadFactory)}, to obtain the runner's
@@ -103,18 +110,31 @@ public final class SharedAgent {
 
     /** Like {@link #tryInvoke()}, but passes the work count through {@code then} before it frees the agent. */
     int tryInvoke(final IntUnaryOperator then) {
+        return tryRun(dutyCycle, then);
+    }
+
+    private int tryRun(final Step step, final IntUnaryOperator then) {
         // An interrupt would close the files and sockets that the agent uses.
         if (Thread.currentThread().isInterrupted() || !tryLock()) {
             return BUSY;
         }
         try {
-            return failure == null ? then.applyAsInt(agent.doWork()) : BUSY;
+            return failure == null ? then.applyAsInt(step.run()) : BUSY;
         } catch (final Throwable thrown) {
             failure = thrown;
             return BUSY;
         } finally {
             isLocked.setRelease(false);
         }
+    }
+
+    /** Like {@link #tryInvoke()}, but runs a step in place of the duty cycle. */
+    int tryRun(final Step step) {
+        return tryRun(step, workCount -> workCount);
+    }
+
+    Agent agent() {
+        return agent;
     }
 
     private boolean tryLock() {

@@ -1,5 +1,6 @@
 package io.fencegate.transport.driver.client;
 
+import io.fencegate.transport.driver.server.WakingReceiveEndpoint;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.codecs.wakeup.LocalDriver;
@@ -16,6 +17,8 @@ public final class ClientEndpoints {
             context.receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) ->
                     new ResponseEndpoint(channel, dispatcher, status, concluded, local));
             local.waiters().enable();
+        } else {
+            WakingReceiveEndpoint.replaceValidating(context, local);
         }
         if (context.sendChannelEndpointSupplier() == null
                 && System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {

@@ -1,5 +1,6 @@
 package io.fencegate.transport.driver.client;
 
+import io.fencegate.transport.driver.BlockSendEndpoint;
 import io.aeron.CommonContext;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
@@ -22,7 +23,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  * <p>It relies on the sender calling {@code SendChannelEndpoint.checkForReResolution}, and on
  * {@code ControlTransportPoller} reading through {@code receive}. No upstream issue is known.
  */
-final class RequestEndpoint extends SendChannelEndpoint {
+final class RequestEndpoint extends BlockSendEndpoint {
     private final ControlPollTimer timer = new ControlPollTimer();
     private final StatusReader reader = new StatusReader(this, super::receive);
     private final HostAddresses addresses;
@@ -47,8 +48,8 @@ final class RequestEndpoint extends SendChannelEndpoint {
     }
 
     @Override
-    public int send(final ByteBuffer buffer) {
-        return timer.onSent(super.send(buffer));
+    public int send(final ByteBuffer buffer, final InetSocketAddress address) {
+        return timer.onSent(super.send(buffer, address));
     }
 
     @Override

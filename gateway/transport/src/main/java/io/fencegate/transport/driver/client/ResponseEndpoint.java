@@ -65,6 +65,7 @@ final class ResponseEndpoint extends ReceiveChannelEndpoint {
         final int received = super.onDataPacket(header, buffer, length, source, transportIndex);
         if (length > DataHeaderFlyweight.HEADER_LENGTH) {
             driver.waiters().onData(header.sessionId());
+            driver.onReceived(header.streamId());
         }
         return received;
     }

@@ -1,5 +1,6 @@
 package io.fencegate.transport.driver.server;
 
+import io.fencegate.transport.driver.BlockSendEndpoint;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
@@ -22,7 +23,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  *
  * <p>Runs on the driver's sender thread.
  */
-class BoundSendEndpoint extends SendChannelEndpoint {
+class BoundSendEndpoint extends BlockSendEndpoint {
     private static final InetSocketAddress UNBOUND = new InetSocketAddress(0);
 
     private final Long2ObjectHashMap<InetSocketAddress> receivers = new Long2ObjectHashMap<>();

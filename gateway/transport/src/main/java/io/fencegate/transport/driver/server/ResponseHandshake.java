@@ -1,5 +1,6 @@
 package io.fencegate.transport.driver.server;
 
+import io.fencegate.codecs.wakeup.LocalDriver;
 import io.aeron.AeronCounters;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.DriverConductorProxy;
@@ -44,12 +45,12 @@ final class ResponseHandshake {
     private ResponseHandshake() {}
 
     /** Replaces a driver's send endpoints, unless they are configured already. */
-    static ResponseHandshake install(final MediaDriver.Context context) {
+    static ResponseHandshake install(final MediaDriver.Context context, final LocalDriver driver) {
         final ResponseHandshake handshake = new ResponseHandshake();
         if (MemberSendEndpoint.isReplaceable(context)) {
             context.sendChannelEndpointSupplier((channel, status, concluded) -> channel.isResponseControlMode()
-                    ? handshake.new Endpoint(channel, status, concluded)
-                    : new ServerSendEndpoint(channel, status, concluded));
+                    ? handshake.new Endpoint(channel, status, concluded, driver)
+                    : new ServerSendEndpoint(channel, status, concluded, driver));
         }
         return handshake;
     }
@@ -107,8 +108,8 @@ final class ResponseHandshake {
         private final Long2ObjectHashMap<NetworkPublication> unconnected = new Long2ObjectHashMap<>();
         private final CountersReader counters;
 
-        Endpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context) {
-            super(channel, status, context);
+        Endpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context, final LocalDriver driver) {
+            super(channel, status, context, driver);
             counters = context.countersManager();
         }
 

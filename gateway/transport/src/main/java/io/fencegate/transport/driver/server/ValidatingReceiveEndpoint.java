@@ -35,6 +35,8 @@ import org.agrona.concurrent.status.AtomicCounter;
  * <p>Runs on the driver's receiver thread.
  */
 public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint permits WakingReceiveEndpoint {
+    static final ReceiveChannelEndpointSupplier SUPPLIER = ValidatingReceiveEndpoint::new;
+
     private static final int INVALID = -1;
 
     private final IngressValidator ingress = new IngressValidator();
@@ -61,7 +63,7 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
      */
     public static MediaDriver.Context install(final MediaDriver.Context context) {
         return System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null
-                ? context.receiveChannelEndpointSupplier(ValidatingReceiveEndpoint::new)
+                ? context.receiveChannelEndpointSupplier(SUPPLIER)
                 : context;
     }
 

@@ -1,5 +1,6 @@
 package io.fencegate.transport.driver.server;
 
+import io.fencegate.transport.driver.UdpOffload;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveDestinationTransport;
@@ -26,8 +27,12 @@ import org.agrona.concurrent.status.AtomicCounter;
  */
 public final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
     private final List<DatagramChannel> sockets = new CopyOnWriteArrayList<>();
+    private final DatagramSplitter splitter = new DatagramSplitter(this);
     private final LocalDriver driver;
+
+    /** Null in a client's driver. */
     private final ResponseHandshake handshake;
+
     private final int requestStreamId;
 
     private WakingReceiveEndpoint(
@@ -51,9 +56,18 @@ public final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
      * @param requestStreamId the stream whose datagrams wake the gateway
      */
     public static void install(final MediaDriver.Context context, final LocalDriver driver, final int requestStreamId) {
-        final ResponseHandshake handshake = ResponseHandshake.install(context);
+        final ResponseHandshake handshake = ResponseHandshake.install(context, driver);
         context.receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) ->
                 new WakingReceiveEndpoint(channel, dispatcher, status, concluded, driver, handshake, requestStreamId));
+    }
+
+    /** Replaces the receive endpoints of a client's driver if they only validate, so that responses wake its threads. */
+    public static void replaceValidating(final MediaDriver.Context context, final LocalDriver driver) {
+        if (context.receiveChannelEndpointSupplier() == SUPPLIER) {
+            context.receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) ->
+                    new WakingReceiveEndpoint(channel, dispatcher, status, concluded, driver, null, 0));
+            driver.waiters().enable();
+        }
     }
 
     @Override
@@ -99,7 +113,14 @@ public final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
             final int length,
             final InetSocketAddress source,
             final int transportIndex) {
+        if (splitter.trySplit(buffer, length, source, transportIndex)) {
+            return;
+        }
         super.onSetupMessage(header, buffer, length, source, transportIndex);
+        driver.onSetup();
+        if (handshake == null) {
+            return;
+        }
         handshake.onSetup(this, header, source);
         if (header.streamId() == requestStreamId) {
             // Every session starts with a setup message, so this also reconnects to a restarted gateway.
@@ -114,7 +135,14 @@ public final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
             final int length,
             final InetSocketAddress source,
             final int transportIndex) {
+        if (splitter.trySplit(buffer, length, source, transportIndex)) {
+            return length;
+        }
         final int received = super.onDataPacket(header, buffer, length, source, transportIndex);
+        if (header.frameLength() > 0) {
+            driver.waiters().onData(header.sessionId());
+            driver.onReceived(header.streamId());
+        }
         if (length > DataHeaderFlyweight.HEADER_LENGTH && header.streamId() == requestStreamId) {
             driver.gateway().ring();
         }
@@ -122,6 +150,7 @@ public final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
     }
 
     private void register(final DatagramChannel socket) {
+        UdpOffload.tryJoinReceived(socket);
         sockets.add(socket);
         driver.onSocketOpened(socket);
     }

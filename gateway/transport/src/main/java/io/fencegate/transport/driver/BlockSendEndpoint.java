@@ -1,0 +1,265 @@
+package io.fencegate.transport.driver;
+
+import io.aeron.protocol.DataHeaderFlyweight;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import io.aeron.protocol.SetupFlyweight;
+import java.util.concurrent.TimeUnit;
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.media.SendChannelEndpoint;
+import io.aeron.driver.NetworkPublication;
+import java.util.List;
+import io.aeron.driver.MediaDriver;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.status.AtomicCounter;
+import io.aeron.ChannelUri;
+import io.aeron.driver.Configuration;
+
+/**
+ * A send endpoint that takes a block of frames at a time and splits it into datagrams, with {@link UdpOffload} if
+ * possible. Aeron sends one datagram of a stream in each duty cycle, and a duty cycle visits every stream. It also
+ * applies a {@link HeartbeatFilter}.
+ *
+ * <p>It raises the private {@code NetworkPublication.mtuLength}, which limits what the sender takes, and puts the real
+ * MTU back into setup messages. Publishers have their own copy of it. No upstream issue is known.
+ *
+ * <p>Runs on the driver's sender thread; allocates only for a new publication.
+ */
+public class BlockSendEndpoint extends SendChannelEndpoint {
+    /** No real MTU is as long. */
+    private static final int BLOCK_LENGTH = 128 * 1024;
+
+    /** The kernel's limit for one send. */
+    private static final int SEGMENTS_MAX = 64;
+
+    /** After a loss or an error, datagrams are sent singly, in case the device mishandles the offload. */
+    private static final long OFFLOAD_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Null if this version of Aeron has no such field. */
+    private static final Field MTU_LENGTH = findMtuLength();
+
+    private final Long2ObjectHashMap<Progress> publications = new Long2ObjectHashMap<>();
+    private final SetupFlyweight setup = new SetupFlyweight();
+
+    /** Where Aeron has sent the last datagram. Empty if that may have changed. */
+    private final List<InetSocketAddress> destinations = new ArrayList<>();
+
+    private final HeartbeatFilter heartbeats;
+    private final int defaultMtuLength;
+
+    /** That of the block that is being sent. */
+    private int mtuLength;
+
+    private long offloadFromNs = System.nanoTime();
+
+    /** How much of a block the socket has taken. Aeron offers the whole block again after a short send. */
+    private static final class Progress {
+        final int mtuLength;
+        long place;
+        int length;
+
+        Progress(final int mtuLength) {
+            this.mtuLength = mtuLength;
+        }
+    }
+
+    protected BlockSendEndpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context) {
+        super(channel, status, context);
+        heartbeats = new HeartbeatFilter(context.imageLivenessTimeoutNs());
+        defaultMtuLength = context.mtuLength();
+    }
+
+    @Override
+    public void registerForSend(final NetworkPublication publication) {
+        super.registerForSend(publication);
+        if (!udpChannel.isMultiDestination() && !udpChannel.isMulticast()) {
+            heartbeats.add(Frames.key(publication), publication::timeOfLastStatusMessageNs);
+        }
+        // Another publication can copy the MTU of a tagged one. None copies that of a Raft log, which has manual control.
+        final boolean isSuitable = udpChannel.isManualControlMode() || !udpChannel.hasTag() && !udpChannel.isMultiDestination();
+        try {
+            if (MTU_LENGTH != null && isSuitable && MTU_LENGTH.getInt(publication) >= defaultMtuLength) {
+                publications.put(Frames.key(publication), new Progress(MTU_LENGTH.getInt(publication)));
+                MTU_LENGTH.setInt(publication, BLOCK_LENGTH);
+            }
+        } catch (final IllegalAccessException forbidden) {
+            publications.remove(Frames.key(publication));
+        }
+    }
+
+    @Override
+    public void unregisterForSend(final NetworkPublication publication) {
+        publications.remove(Frames.key(publication));
+        heartbeats.remove(Frames.key(publication));
+        super.unregisterForSend(publication);
+    }
+
+    @Override
+    public final int send(final ByteBuffer buffer) {
+        return send(buffer, null);
+    }
+
+    /** With a null address, it sends to the channel's own destinations. */
+    @Override
+    public int send(final ByteBuffer buffer, final InetSocketAddress address) {
+        if (buffer.remaining() == DataHeaderFlyweight.HEADER_LENGTH && !Frames.hasPayload(buffer) && heartbeats.drops(buffer, System.nanoTime())) {
+            return buffer.remaining();
+        }
+        if (buffer.remaining() == SetupFlyweight.HEADER_LENGTH) {
+            restoreMtu(buffer);
+        }
+        final Progress progress = buffer.remaining() > defaultMtuLength ? publications.get(Frames.key(buffer)) : null;
+        return progress == null ? sendDatagram(buffer, address) : sendBlock(buffer, address, progress);
+    }
+
+    private void restoreMtu(final ByteBuffer buffer) {
+        setup.wrap(buffer, buffer.position(), buffer.remaining());
+        if (setup.headerType() == HeaderFlyweight.HDR_TYPE_SETUP && setup.mtuLength() == BLOCK_LENGTH) {
+            setup.mtuLength(publications.get(Frames.key(buffer)).mtuLength);
+        }
+    }
+
+    private int sendBlock(final ByteBuffer buffer, final InetSocketAddress address, final Progress progress) {
+        final int start = buffer.position();
+        final int end = buffer.limit();
+        final long place = Frames.place(buffer);
+        mtuLength = progress.mtuLength;
+        int offset = place == progress.place ? Math.min(start + progress.length, end) : start;
+        while (offset < end) {
+            final int sent = sendSome(buffer.limit(end).position(offset), address);
+            if (sent == 0) {
+                progress.place = place;
+                progress.length = offset - start;
+                return 0;
+            }
+            offset += sent;
+        }
+        if (place == progress.place) {
+            progress.length = 0;
+        }
+        return end - start;
+    }
+
+    /** Sends the buffer's first datagrams, and returns their length, or 0 if the socket is full. */
+    private int sendSome(final ByteBuffer buffer, final InetSocketAddress address) {
+        final int start = buffer.position();
+        final int firstEnd = datagramEnd(buffer, start);
+        final boolean mayOffload = (address != null || !destinations.isEmpty()) && System.nanoTime() - offloadFromNs >= 0;
+        final int segmentsEnd = mayOffload ? segmentsEnd(buffer, start, firstEnd) : firstEnd;
+        if (segmentsEnd > firstEnd) {
+            if (trySendSegments(buffer.limit(segmentsEnd), address)) {
+                return buffer.hasRemaining() ? 0 : segmentsEnd - start;
+            }
+            pauseOffload();
+        }
+        return sendDatagram(buffer.limit(firstEnd).position(start), address) == firstEnd - start ? firstEnd - start : 0;
+    }
+
+    /** A datagram has as many whole frames as fit into the MTU. */
+    private int datagramEnd(final ByteBuffer buffer, final int start) {
+        int end = Frames.next(buffer, start);
+        while (end < buffer.limit() && end - start < mtuLength && Frames.next(buffer, end) - start <= mtuLength) {
+            end = Frames.next(buffer, end);
+        }
+        return Math.min(end, buffer.limit());
+    }
+
+    /** The kernel splits at fixed offsets, so only the last datagram of a send can be shorter than the MTU. */
+    private int segmentsEnd(final ByteBuffer buffer, final int start, final int firstEnd) {
+        final int countMax = Math.min(SEGMENTS_MAX, Configuration.MAX_UDP_PAYLOAD_LENGTH / mtuLength);
+        int end = firstEnd;
+        for (int count = 1; count < countMax && end < buffer.limit() && end - start == count * mtuLength; count++) {
+            end = datagramEnd(buffer, end);
+        }
+        return end;
+    }
+
+    /** Returns false if the offload does not work. Otherwise the buffer has bytes left only if the socket is full. */
+    private boolean trySendSegments(final ByteBuffer buffer, final InetSocketAddress address) {
+        if (sendDatagramChannel == null || !UdpOffload.trySegment(sendDatagramChannel, mtuLength)) {
+            return false;
+        }
+        try {
+            if (address == null) {
+                sendToDestinations(buffer);
+            } else {
+                sendDatagramChannel.send(buffer, address);
+            }
+            return true;
+        } catch (final IOException failed) {
+            // Aeron reports the error if a single datagram has it too.
+            return false;
+        } finally {
+            UdpOffload.trySegment(sendDatagramChannel, 0);
+        }
+    }
+
+    private void sendToDestinations(final ByteBuffer buffer) throws IOException {
+        final int start = buffer.position();
+        for (int i = 0; i < destinations.size(); i++) {
+            if (sendDatagramChannel.send(buffer.position(start), destinations.get(i)) == 0) {
+                // Sending all of it again to the earlier destinations could fill the socket each time.
+                pauseOffload();
+                return;
+            }
+        }
+    }
+
+    private int sendDatagram(final ByteBuffer buffer, final InetSocketAddress address) {
+        destinations.clear();
+        return address == null ? super.send(buffer) : super.send(buffer, address);
+    }
+
+    private void pauseOffload() {
+        offloadFromNs = System.nanoTime() + OFFLOAD_PAUSE_NS;
+    }
+
+    @Override
+    public void sendHook(final ByteBuffer buffer, final InetSocketAddress address) {
+        if (address != null && !address.isUnresolved()) {
+            destinations.add(address);
+        }
+    }
+
+    @Override
+    public void resendHook(final int sessionId, final int streamId, final int termId, final int termOffset, final int length) {
+        pauseOffload();
+    }
+
+    @Override
+    public void addDestination(final ChannelUri uri, final InetSocketAddress address, final long registrationId) {
+        destinations.clear();
+        super.addDestination(uri, address, registrationId);
+    }
+
+    @Override
+    public void removeDestination(final ChannelUri uri, final InetSocketAddress address) {
+        destinations.clear();
+        super.removeDestination(uri, address);
+    }
+
+    @Override
+    public void removeDestination(final long registrationId) {
+        destinations.clear();
+        super.removeDestination(registrationId);
+    }
+
+    @Override
+    public void resolutionChange(final String endpoint, final InetSocketAddress address) {
+        destinations.clear();
+        super.resolutionChange(endpoint, address);
+    }
+
+    private static Field findMtuLength() {
+        try {
+            final Field field = NetworkPublication.class.getDeclaredField("mtuLength");
+            return field.trySetAccessible() ? field : null;
+        } catch (final NoSuchFieldException otherVersion) {
+            return null;
+        }
+    }
+}
