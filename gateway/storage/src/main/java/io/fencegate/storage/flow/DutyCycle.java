@@ -37,9 +37,6 @@ public final class DutyCycle {
      */
     static final int REQUESTS_PER_IDLE_POLL = 8;
 
-    /** The idle connections that are polled before the event loop sleeps, which may take a millisecond. */
-    static final int IDLE_POLLS_BEFORE_SLEEP = 256;
-
     /** A connection becomes idle after this long without a request, unless it has pending responses. */
     public static final long IDLE_AFTER_NS = 10_000_000L;
 
@@ -196,13 +193,12 @@ public final class DutyCycle {
     }
 
     /**
-     * Returns whether the event loop may sleep after a cycle without work. It must first have polled all active
-     * connections and many idle ones; otherwise one request among a thousand idle connections would wait for hundreds
-     * of sleeps. Returning true resets the count, so the caller is expected to sleep.
+     * Returns whether the event loop may sleep after a cycle without work. It must first have polled all
+     * connections, because a request wakes it only once. Returning true resets the count, so the caller is expected to sleep.
      */
     public boolean maySleep() {
         final boolean maySleep = emptyActivePolls >= connections.activeCount()
-                && emptyIdlePolls >= Math.min(connections.size() - connections.activeCount(), IDLE_POLLS_BEFORE_SLEEP);
+                && emptyIdlePolls >= connections.size() - connections.activeCount();
         if (maySleep) {
             emptyIdlePolls = 0;
             emptyActivePolls = 0;

@@ -448,19 +448,17 @@ class DutyCycleTest {
     }
 
     @Test
-    void theLineRestsAfterItHasLookedAtManySilentClients() {
+    void theLineRestsAfterItHasLookedAtAllSilentClients() {
         serve(false);
         assertTrue(duty.maySleep(), "nobody is there");
         final List<PaperCaller> silent = thousandSilentClients();
         turnsUntilRest();
 
-        assertEquals(DutyCycle.IDLE_POLLS_BEFORE_SLEEP, polls(silent, this::turnsUntilRest));
+        assertEquals(silent.size(), polls(silent, this::turnsUntilRest));
         final PaperCaller last = silent.get(silent.size() - 1);
         sayHello(last, ALICE);
-        for (int i = 0; i < 1000 / DutyCycle.IDLE_POLLS_BEFORE_SLEEP + 1; i++) {
-            turnsUntilRest();
-        }
-        assertEquals(0, last.waiting(), "whoever wakes up waits for few rests");
+        turnsUntilRest();
+        assertEquals(0, last.waiting(), "whoever wakes up waits for no rest");
     }
 
     @Test
