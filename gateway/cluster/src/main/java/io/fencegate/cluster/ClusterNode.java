@@ -259,12 +259,12 @@ public final class ClusterNode implements AutoCloseable {
         AgentRunner.startOnThread(maintenanceRunner, contexts.threadFactory(ClusterThread.MAINTENANCE));
     }
 
-    /** A cluster of one that serves has no member to answer. */
+    /** Only a node that is not ready has steps to take that others wait for. */
     private IdleStrategy maintenanceIdleStrategy() {
         final IdleStrategy active = new SleepingMillisIdleStrategy(MAINTENANCE_IDLE_MS);
         final IdleStrategy resting = new SleepingMillisIdleStrategy(WakeIdleStrategy.REST_MAX_MS);
         return new WorkCountIdleStrategy(workCount ->
-                (config.members().size() == 1 && state() == NodeState.READY ? resting : active).idle(workCount));
+                (state() == NodeState.READY ? resting : active).idle(workCount));
     }
 
     /** Lets the driver signal the end of the log stream, which it does in its next heartbeat for that stream. */

@@ -1,5 +1,6 @@
 package io.fencegate.cluster;
 
+import io.fencegate.transport.driver.server.LogFlowControl;
 import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
@@ -80,6 +81,9 @@ final class NodeContexts {
     private final MonotonicClock clock = new MonotonicClock();
     private final String aeronDirectory;
 
+    /** Limits how much a follower records with one sync. It must fit into the receive buffer; Aeron uses at most half a term. */
+    private int logWindowLength = Configuration.initialWindowLength();
+
     NodeContexts(
             final NodeConfig config,
             final NodeDirectories directories,
@@ -112,6 +116,8 @@ final class NodeContexts {
         final MediaDriver.Context context = MemberSendEndpoint.install(new MediaDriver.Context());
         if (config.members().size() > 1) {
             ReceiveBuffers.enlarge(context);
+            LogFlowControl.install(context);
+            logWindowLength = Math.max(context.initialWindowLength(), context.socketRcvbufLength());
         }
         DriverExecutor.threadFactory(context, threadFactory(ClusterThread.LOOKUP));
         DriverExecutor.idleStrategy(context, new SleepingMillisIdleStrategy(1));
@@ -266,7 +272,7 @@ final class NodeContexts {
     private String logChannel() {
         return config.members().size() == 1
                 ? "aeron:ipc?term-length=" + TERM_LENGTH_LOG
-                : "aeron:udp?term-length=" + TERM_LENGTH_LOG;
+                : "aeron:udp?term-length=" + TERM_LENGTH_LOG + "|rcv-wnd=" + logWindowLength;
     }
 
     /** Returns a factory whose thread names itself when it runs. Aeron would give it a name that identifies no node. */

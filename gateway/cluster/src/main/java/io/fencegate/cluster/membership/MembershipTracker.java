@@ -169,9 +169,13 @@ public final class MembershipTracker {
 
     /** Returns the highest commit position that an active peer has reported, or {@link LogPositions#NONE}. */
     public long committed(final long nowMs, final List<Long> initialIncarnations) {
-        return peers(nowMs, initialIncarnations)
-                .mapToLong(i -> statuses[i].log().committed())
-                .reduce(LogPositions.NONE, Math::max);
+        long committed = LogPositions.NONE;
+        for (int member = 0; member < statuses.length; member++) {
+            if (member != memberId && isPeer(member, nowMs, initialIncarnations)) {
+                committed = Math.max(committed, statuses[member].log().committed());
+            }
+        }
+        return committed;
     }
 
     /** Returns whether an active member has no log, and so needs a snapshot to copy. */

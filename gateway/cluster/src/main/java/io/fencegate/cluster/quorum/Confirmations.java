@@ -39,7 +39,7 @@ public final class Confirmations implements LongConsumer {
     /** The stream, on each member's consensus endpoint. */
     static final int STREAM_ID = 5202;
 
-    private static final long HEARTBEAT_MS = 50;
+    private static final long HEARTBEAT_MS = 100;
     private static final int FRAGMENT_LIMIT = 64;
     private static final int NO_MEMBER = -1;
 

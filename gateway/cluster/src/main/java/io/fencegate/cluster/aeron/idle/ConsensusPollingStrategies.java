@@ -1,5 +1,12 @@
 package io.fencegate.cluster.aeron.idle;
 
+import io.aeron.archive.client.AeronArchive;
+import io.fencegate.codecs.idle.WakeIdleStrategy;
+import io.aeron.Aeron;
+import io.fencegate.codecs.idle.ParkSignal;
+import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.RethrowingErrorHandler;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.driver.MediaDriver;
@@ -12,9 +19,15 @@ import org.agrona.concurrent.IdleStrategy;
 
 /** The idle strategies of a node whose consensus thread polls the media driver, and is woken by its datagrams. */
 abstract class ConsensusPollingStrategies implements NodeIdleStrategies {
+    /** The longest sleep of a thread for whose timers nobody waits. */
+    static final long STANDBY_MS = 200;
+
     final Doorbell consensusSignal = new Doorbell();
+    final ParkSignal archiveSignal = new ParkSignal();
     final LocalDriver driver;
     final UnaryOperator<IdleStrategy> decorator;
+    private final ParkSignal serviceEvents = new ParkSignal();
+    private volatile boolean isClosing;
 
     /** {@code sleepMaxMs} is the consensus thread's longest sleep. */
     ConsensusPollingStrategies(
@@ -52,6 +65,49 @@ abstract class ConsensusPollingStrategies implements NodeIdleStrategies {
         if (!driver.isPolled()) {
             driver.wake();
         }
+    }
+
+    @Override
+    public AeronArchive.Context archiveClient(final AeronArchive.Context context) {
+        final IdleStrategy sleep = WakeIdleStrategy.timerOnly();
+        return context.idleStrategy(new WorkCountIdleStrategy(workCount -> {
+            archiveSignal.wake();
+            sleep.idle(workCount);
+        }));
+    }
+
+    @Override
+    public void onClosing() {
+        isClosing = true;
+        serviceEvents.wake();
+    }
+
+    final boolean isClosing() {
+        return isClosing;
+    }
+
+    /** The Aeron client differs from the container's own only in how it waits for the driver. */
+    final ClusteredServiceContainer.Context withAeronClient(final ClusteredServiceContainer.Context context) {
+        driver.commands().add(serviceEvents);
+        final Aeron aeron = Aeron.connect(new Aeron.Context()
+                .idleStrategy(standBy(serviceEvents, STANDBY_MS))
+                .aeronDirectoryName(context.aeronDirectoryName())
+                .errorHandler(context.errorHandler())
+                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
+                .awaitingIdleStrategy(new WorkCountIdleStrategy(workCount -> {
+                    driver.tryFlush();
+                    Thread.yield();
+                }))
+                .epochClock(context.epochClock())
+                .clientName(context.serviceName()));
+        return context.aeron(aeron)
+                .ownsAeronClient(true);
+    }
+
+    final IdleStrategy standBy(final ParkSignal signal, final long sleepMaxMs) {
+        final WakeIdleStrategy sleep = new WakeIdleStrategy(signal, 0);
+        return new WorkCountIdleStrategy(
+                workCount -> sleep.sleepAtMost(isClosing ? 1 : sleepMaxMs).idle(workCount));
     }
 
     /** The counters are in memory that the Aeron client unmaps when it closes, which happens on this thread. */

@@ -24,17 +24,11 @@ import org.agrona.concurrent.IdleStrategy;
  * when the components wait for each other.
  */
 abstract class SharedThreadStrategies extends ConsensusPollingStrategies {
-    /** The longest sleep of a thread for whose timers nobody waits. */
-    private static final long STANDBY_MS = 200;
-
     final Stage recorder = new Stage();
     final Stage service = new Stage();
 
-    private final ParkSignal archiveSignal = new ParkSignal();
     private final ParkSignal replayerSignal = new ParkSignal();
-    private final ParkSignal serviceEvents = new ParkSignal();
     private final boolean hasPeers;
-    private volatile boolean isClosing;
 
     /** {@code sleepMaxMs} is the consensus thread's longest sleep. */
     SharedThreadStrategies(
@@ -56,45 +50,17 @@ abstract class SharedThreadStrategies extends ConsensusPollingStrategies {
     }
 
     @Override
-    public AeronArchive.Context archiveClient(final AeronArchive.Context context) {
-        final IdleStrategy sleep = WakeIdleStrategy.timerOnly();
-        return context.idleStrategy(new WorkCountIdleStrategy(workCount -> {
-            archiveSignal.wake();
-            sleep.idle(workCount);
-        }));
-    }
-
-    /** The Aeron client differs from the container's own only in how it waits for the driver. */
-    @Override
     public ClusteredServiceContainer.Context service(final ClusteredServiceContainer.Context context) {
-        driver.commands().add(serviceEvents);
-        final Aeron aeron = Aeron.connect(new Aeron.Context()
-                .idleStrategy(standBy(serviceEvents, STANDBY_MS))
-                .aeronDirectoryName(context.aeronDirectoryName())
-                .errorHandler(context.errorHandler())
-                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
-                .awaitingIdleStrategy(new WorkCountIdleStrategy(workCount -> {
-                    driver.tryFlush();
-                    Thread.yield();
-                }))
-                .epochClock(context.epochClock())
-                .clientName(context.serviceName()));
-        return context.aeron(aeron)
-                .ownsAeronClient(true)
+        return withAeronClient(context)
                 .threadFactory(service.agent.threadFactory(context.threadFactory()))
                 .idleStrategySupplier(service::newIdleStrategy);
     }
 
     @Override
     public final void onClosing() {
-        isClosing = true;
+        super.onClosing();
         wakeArchive();
         service.wake();
-        serviceEvents.wake();
-    }
-
-    final boolean isClosing() {
-        return isClosing;
     }
 
     /** Hands all agents back to their own threads. */
@@ -121,12 +87,6 @@ abstract class SharedThreadStrategies extends ConsensusPollingStrategies {
             }
             sleep.idle(workCount);
         }));
-    }
-
-    private IdleStrategy standBy(final ParkSignal signal, final long sleepMaxMs) {
-        final WakeIdleStrategy sleep = new WakeIdleStrategy(signal, 0);
-        return new WorkCountIdleStrategy(
-                workCount -> sleep.sleepAtMost(isClosing ? 1 : sleepMaxMs).idle(workCount));
     }
 
     /** An agent that the consensus thread runs whenever the agent's own thread does not. */

@@ -1,19 +1,26 @@
 package io.fencegate.cluster.aeron.idle;
 
+import io.fencegate.codecs.idle.WakeSignal;
+import org.agrona.concurrent.IdleStrategy;
+import io.fencegate.transport.driver.SharedAgent;
+import java.util.concurrent.TimeUnit;
+import io.fencegate.transport.driver.DriverPoller;
+import io.fencegate.codecs.idle.WakeIdleStrategy;
+import java.util.function.UnaryOperator;
+import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.codecs.idle.ParkSignal;
+import io.fencegate.codecs.GatewayStreams;
+import java.util.function.BooleanSupplier;
+import org.agrona.ErrorHandler;
+import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import java.util.function.Supplier;
 import io.aeron.archive.Archive;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.fencegate.cluster.config.IdlePolicy;
-import io.fencegate.cluster.config.NodeConfig;
-import io.fencegate.codecs.idle.ParkSignal;
-import io.fencegate.codecs.idle.WakeIdleStrategy;
-import io.fencegate.codecs.idle.WakeSignal;
-import io.fencegate.codecs.idle.WorkCountIdleStrategy;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import org.agrona.concurrent.IdleStrategy;
 
 /**
  * Implements {@link IdlePolicy#WAKE}: each thread of a node sleeps until the previous stage has work for it.
@@ -25,67 +32,96 @@ import org.agrona.concurrent.IdleStrategy;
  * </pre>
  *
  * <p>The driver's own thread works during elections and snapshots, when the consensus module blocks on the driver. The
- * archive always runs on its own thread, so that a slow disk delays no heartbeat.
+ * archive always runs on its own thread, so that a slow disk delays no heartbeat. Steps that wake nobody occur only
+ * then, and while the driver {@linkplain DriverPoller#isBusy is busy}, so only then are the sleeps short.
  */
 final class WakingIdleStrategies extends ConsensusPollingStrategies {
+    private static final int LOG_STREAM_ID = ConsensusModule.Configuration.logStreamId();
+    private static final int INGRESS_STREAM_ID = AeronCluster.Configuration.ingressStreamId();
+    private static final int ARCHIVE_STREAM_ID = AeronArchive.Configuration.controlStreamId();
 
-    /**
-     * No client waits for a follower's service, so it is woken only for more than this many bytes, and applies fewer
-     * when its sleep times out. This is well below the log's receiver window, which the service holds back.
-     */
-    private static final long FOLLOWER_LAG_MAX = 16 * 1024;
+    /** The consensus module handles new sessions at this interval. */
+    private static final long SLOW_TICK_MS = 10;
 
-    private final ParkSignal archiveSignal = new ParkSignal();
+    /** For so long after a commit, the service's timers and the leader timeout are checked more often. */
+    private static final long ACTIVE_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** The longest sleep is this part of the leader timeout. */
+    private static final int SLEEPS_PER_TIMEOUT = 10;
+
+    /** A consensus module that keeps finding work sends and receives after so many duty cycles. */
+    private static final int CYCLES_MAX = 2;
+
+    private final boolean hasPeers;
+    private final long restMs;
 
     /** Set before the consensus and service threads start. */
     private WakeSignal serviceSignal;
 
     private boolean doesServiceRunDriver;
+    private volatile DriverPoller poller;
+    private volatile boolean isCalm;
+    private volatile boolean isLeader;
+    private volatile boolean hasIngress;
 
-    /** Used by the consensus thread only. */
-    private long commitPositionSignalled;
+    // Used by the consensus thread only.
+    private long commitPosition;
+    private long committedNs = System.nanoTime();
+    private int busyCycles;
+    private boolean hasWorked;
+    private boolean wasRung;
+    private boolean isReceiving;
+    private boolean hasArchiveWork;
 
     WakingIdleStrategies(final NodeConfig config, final UnaryOperator<IdleStrategy> decorator) {
         super(config, decorator, WakeIdleStrategy.SLEEP_MAX_MS);
+        hasPeers = config.members().size() > 1;
+        restMs = Math.max(1, Math.min(config.timings().heartbeatIntervalMs(), config.timings().heartbeatTimeoutMs() / SLEEPS_PER_TIMEOUT));
     }
 
     @Override
     public Archive.Context archive(final Archive.Context context) {
-        final IdleStrategy idle = new WakeIdleStrategy(archiveSignal, 0);
+        final WakeIdleStrategy idle = new WakeIdleStrategy(archiveSignal, 0);
         final IdleStrategy strategy = new WorkCountIdleStrategy(workCount -> {
             if (workCount > 0) {
-                consensusSignal.wake();
-                wakeDriverIfUnpolled();
+                wakeDriver();
             }
-            idle.idle(workCount);
+            withTimeouts(idle).idle(workCount);
         });
         return context.idleStrategySupplier(() -> decorator.apply(strategy));
     }
 
     @Override
     public ConsensusModule.Context consensus(final ConsensusModule.Context context) {
-        final WakeIdleStrategy idle = new WakeIdleStrategy(consensusSignal, WakeIdleStrategy.SPIN_NS);
+        final IdleStrategy unsteady = new WakeIdleStrategy(consensusSignal, 0).sleepAtMost(1);
         final IdleStrategy strategy = new WorkCountIdleStrategy(workCount -> {
-            if (isSteady(context)) {
-                idle.sleepAtMost(WakeIdleStrategy.SLEEP_MAX_MS).idle(workCount + runOthers(context, workCount));
+            if (isSteady(context) && !isClosing()) {
+                afterDutyCycle(context, workCount);
             } else {
+                consensusSignal.watchSockets(false);
                 wakeOthers();
-                idle.sleepAtMost(1).idle(workCount);
+                unsteady.idle(workCount);
             }
+        });
+        final ErrorHandler errors = context.errorHandler();
+        // The module reports the start of an election as an error, and then blocks on the others without idling.
+        context.errorHandler(error -> {
+            wakeOthers();
+            errors.onError(error);
         });
         return context.idleStrategySupplier(() -> decorator.apply(strategy));
     }
 
     @Override
     public ClusteredServiceContainer.Context service(final ClusteredServiceContainer.Context context) {
-        final IdleStrategy idle = new WakeIdleStrategy(serviceSignal, 0);
+        final WakeIdleStrategy idle = new WakeIdleStrategy(serviceSignal, 0);
         final IdleStrategy strategy = new WorkCountIdleStrategy(workCount -> {
-            if (workCount > 0 && doesServiceRunDriver && !driver.tryFlush()) {
-                consensusSignal.wake();
+            if (workCount > 0) {
+                afterServiceWork();
             }
-            idle.idle(workCount);
+            withTimeouts(idle).idle(workCount);
         });
-        return context.idleStrategySupplier(() -> decorator.apply(strategy));
+        return withAeronClient(context).idleStrategySupplier(() -> decorator.apply(strategy));
     }
 
     @Override
@@ -94,28 +130,104 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
         doesServiceRunDriver = runsDriver.getAsBoolean();
     }
 
-    private int runOthers(final ConsensusModule.Context context, final int consensusWork) {
+    @Override
+    public void onClosing() {
+        super.onClosing();
+        consensusSignal.wake();
+    }
+
+    private IdleStrategy withTimeouts(final WakeIdleStrategy idle) {
+        return isCalm && !isClosing()
+                ? idle.sleepAtLeast(2 * WakeIdleStrategy.SLEEP_MAX_MS).sleepAtMost(STANDBY_MS)
+                : idle.sleepAtLeast(1).sleepAtMost(WakeIdleStrategy.SLEEP_MAX_MS);
+    }
+
+    /** What the service has applied opens the log's window, which matters only in a bulk transfer. */
+    private void afterServiceWork() {
+        final boolean isUnsent = doesServiceRunDriver && isLeader && poller.send() == SharedAgent.BUSY;
+        if (isUnsent || !isCalm) {
+            wakeDriver();
+        }
+    }
+
+    /** The doorbell stays armed during the duty cycles, so none has to be repeated before a sleep. */
+    private void afterDutyCycle(final ConsensusModule.Context context, final int workCount) {
+        if (poller == null) {
+            poller = driver.attach(consensusSignal, this::onTraffic).orElseThrow();
+        }
+        hasWorked |= workCount > 0;
+        // A leader counts what its own archive has recorded only in the duty cycle after the one that reads it.
+        if ((workCount > 0 || wasRung && isLeader) && ++busyCycles < CYCLES_MAX) {
+            return;
+        }
+        isLeader = context.clusterNodeRoleCounter().get() == Cluster.Role.LEADER.code();
+        final int driverWork = hasWorked || wasRung || poller.isDue() ? poller.send() : 0;
+        wakeNextStages(context, driverWork);
+        busyCycles = 0;
+        hasWorked = false;
 
         consensusSignal.watchSockets(true);
-        final long commitPosition = context.commitPositionCounter().get();
-        final boolean isLeader = context.clusterNodeRoleCounter().get() == Cluster.Role.LEADER.code();
-        if (commitPosition - commitPositionSignalled > (isLeader ? 0 : FOLLOWER_LAG_MAX)) {
-            commitPositionSignalled = commitPosition;
+        final boolean isReadable = consensusSignal.awaitSockets(workCount > 0 || driverWork > 0 && !isCalm ? 0 : sleepMs());
+        wasRung = consensusSignal.rearm();
+        if (isReadable) {
+            receive();
+        }
+    }
+
+    private void wakeNextStages(final ConsensusModule.Context context, final int driverWork) {
+        isCalm = !poller.isBusy();
+        final boolean mayHaveRoom = driverWork > 0 && !isCalm;
+        // Without peers, the log is not sent.
+        if (mayHaveRoom || hasWorked && !hasPeers) {
+            archiveSignal.wake();
+        }
+        final long committed = context.commitPositionCounter().get();
+        if (committed != commitPosition) {
+            commitPosition = committed;
+            committedNs = System.nanoTime();
+            serviceSignal.wake();
+        } else if (mayHaveRoom) {
             serviceSignal.wake();
         }
-        if (consensusWork > 0) {
+    }
+
+    private long sleepMs() {
+        long sleepMs = System.nanoTime() - committedNs < ACTIVE_NS ? WakeIdleStrategy.SLEEP_MAX_MS : restMs;
+        if (hasIngress) {
+            hasIngress = false;
+            sleepMs = SLOW_TICK_MS;
+        }
+        return Math.min(Math.min(sleepMs, restMs), poller.sleepMaxMs());
+    }
+
+    /** A follower's archive records the log straight from the network. All that has arrived shares a sync. */
+    private void receive() {
+        isReceiving = true;
+        poller.receive();
+        isReceiving = false;
+        if (hasArchiveWork) {
+            hasArchiveWork = false;
             archiveSignal.wake();
         }
-        final int driverWork = driver.pollReadable(consensusSignal, 0);
-        if (driverWork > 0 && !isLeader) {
-            // A follower's archive records the log straight from the network.
-            archiveSignal.wake();
+    }
+
+    /** Any thread that runs the driver. */
+    private void onTraffic(final int streamId) {
+        if (streamId == LOG_STREAM_ID || streamId == ARCHIVE_STREAM_ID) {
+            if (driver.isPollersThread() && isReceiving) {
+                hasArchiveWork = true;
+            } else {
+                archiveSignal.wake();
+            }
+        } else if (streamId == GatewayStreams.REQUESTS_ID) {
+            serviceSignal.wake();
+        } else if (streamId == INGRESS_STREAM_ID) {
+            hasIngress = true;
         }
-        return driverWork;
     }
 
     private void wakeOthers() {
-        consensusSignal.watchSockets(false);
+        isCalm = false;
         driver.handBack();
         archiveSignal.wake();
         serviceSignal.wake();
