@@ -1,5 +1,8 @@
 package io.fencegate.proxy;
 
+import java.util.Optional;
+import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.transport.driver.DriverPoller;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.connection.Connections;
 import io.fencegate.proxy.metrics.ProxyCounters;
@@ -43,6 +46,11 @@ final class EventLoop implements AutoCloseable {
     private final NanoClock clock;
     private final Consumer<Throwable> onFailure;
     private final PollSchedule schedule;
+    private final DriverSockets datagrams = new DriverSockets(sockets);
+
+    /** Null unless this thread runs the media driver, and sleeps until a response arrives. */
+    private DriverPoller driver;
+
     private long waitNs = PollSchedule.NO_WAIT;
     private volatile long housekeepingNs;
     private volatile String unreachableServer;
@@ -119,8 +127,10 @@ final class EventLoop implements AutoCloseable {
     }
 
     private void run() {
+        final Optional<LocalDriver> local = backend.udpDriver();
         Throwable failure = null;
         try {
+            driver = local.flatMap(found -> found.attach(datagrams, streamId -> {})).orElse(null);
             while (!isStopping) {
                 doWork();
                 if (isMovingClients) {
@@ -134,6 +144,7 @@ final class EventLoop implements AutoCloseable {
         }
         isStopping = true;
         try (backend) {
+            local.ifPresent(found -> found.detach(datagrams));
             closeSockets();
         } catch (final Throwable thrown) {
             LOG.warn("the proxy did not close cleanly", thrown);
@@ -145,7 +156,7 @@ final class EventLoop implements AutoCloseable {
     }
 
     private void doWork() {
-        int socketWork = sockets.run(waitNs, TASKS_NS);
+        int socketWork = sockets.run(waitNs, TASKS_NS) - datagrams.receive(driver);
         final long nowNs = clock.nanoTime();
         final int backendWork = backend.doWork(nowNs);
         socketWork += relays.doWork();
@@ -154,6 +165,10 @@ final class EventLoop implements AutoCloseable {
             readBackend();
             connectionWork += connections.checkDeadlines(nowNs);
             housekeepingNs = nowNs;
+        }
+        if (driver != null) {
+            waitNs = schedule.sendAndSleep(driver, connectionWork + backendWork + socketWork, nowNs);
+            return;
         }
         waitNs = relays.isQuietCrowd()
                 ? schedule.idle(connectionWork, backendWork + socketWork, nowNs)

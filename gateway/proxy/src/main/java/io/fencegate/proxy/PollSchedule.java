@@ -1,12 +1,13 @@
 package io.fencegate.proxy;
 
+import io.fencegate.transport.driver.DriverPoller;
 import io.fencegate.codecs.idle.SpinPhase;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.relay.Relays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Decides how the event loop waits. A socket wakes it from the selector, but the backend has to be polled. */
+/** Decides how the event loop waits. A socket wakes it from the selector, but shared memory has to be polled. */
 final class PollSchedule {
     /** Makes Netty poll the sockets without waiting. */
     static final long NO_WAIT = -1;
@@ -19,6 +20,7 @@ final class PollSchedule {
 
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(20);
     private static final long WAITER_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long TIMER_POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long IDLE_POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final SpinPhase spinPhase = new SpinPhase(AWAKE_NS);
@@ -30,6 +32,23 @@ final class PollSchedule {
         this.relays = relays;
         this.backend = backend;
         activeNs = nowNs;
+    }
+
+    /** Like {@link #idle}, for a loop that each response wakes. It neither spins nor polls, and times out only for timers. */
+    long sendAndSleep(final DriverPoller driver, final int workCount, final long nowNs) {
+        final int driverWork = driver.send();
+        if (workCount > 0) {
+            activeNs = nowNs;
+        }
+        if (workCount > 0 || driverWork > 0 || relays.hasTurns() || backend.hasReadyCalls()) {
+            return NO_WAIT;
+        }
+        final boolean isWaiting = backend.isAwaitingResponse() || backend.hasWaiters() || relays.hasWaiters();
+        if (relays.needsPolls()) {
+            return isWaiting || relays.isAwaitingResponse() ? WAITER_POLL_NS : IDLE_POLL_NS;
+        }
+        final long timersNs = isWaiting ? TIMER_POLL_NS : Math.max(IDLE_POLL_NS, nowNs - activeNs);
+        return Math.min(timersNs, TimeUnit.MILLISECONDS.toNanos(driver.sleepMaxMs()));
     }
 
     /**

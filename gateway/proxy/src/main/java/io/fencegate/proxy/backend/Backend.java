@@ -1,5 +1,7 @@
 package io.fencegate.proxy.backend;
 
+import java.util.Optional;
+import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.proxy.metrics.ProxyCounters;
 
 /**
@@ -23,6 +25,16 @@ public interface Backend extends AutoCloseable {
      * and otherwise null.
      */
     String unreachableServer();
+
+    /** Returns whether a call awaits the next duty cycle. */
+    default boolean hasReadyCalls() {
+        return false;
+    }
+
+    /** Returns the media driver if it runs in this process, and every response arrives on one of its sockets. */
+    default Optional<LocalDriver> udpDriver() {
+        return Optional.empty();
+    }
 
     /** Sets the gauges that describe the backend. */
     default void publish(final ProxyCounters counters) {}

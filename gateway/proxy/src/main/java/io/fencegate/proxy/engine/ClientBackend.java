@@ -1,5 +1,8 @@
 package io.fencegate.proxy.engine;
 
+import java.util.Optional;
+import io.fencegate.codecs.wakeup.SequencerDirectory;
+import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.login.Login;
@@ -36,10 +39,12 @@ public final class ClientBackend implements Backend {
     private final ServerMonitor monitor;
     private final Servers servers;
     private final SharedSessions sharedSessions;
+    private final ClientConfig config;
     private boolean isStarted;
     private boolean isClosed;
 
     private ClientBackend(final ClientConfig config, final BackendLimits limits) {
+        this.config = config;
         workers = new LoginWorkers(config);
         final Login login = config.login().derivingKeysOn(this::deriveOwnKey);
         context = new BackendContext(limits, config.callTimeoutNs());
@@ -107,6 +112,18 @@ public final class ClientBackend implements Backend {
     @Override
     public boolean isAwaitingResponse() {
         return context.calls > context.waitingCalls || context.scheduler.hasReady();
+    }
+
+    @Override
+    public boolean hasReadyCalls() {
+        return context.scheduler.hasReady();
+    }
+
+    @Override
+    public Optional<LocalDriver> udpDriver() {
+        final String directory = config.aeronDirectoryName();
+        final boolean mayUseIpc = config.gatewayChannel().contains("aeron:ipc") || SequencerDirectory.find(directory, config.ingressEndpoints()) != null;
+        return mayUseIpc ? Optional.empty() : LocalDriver.find(directory).filter(driver -> driver.waiters().isEnabled());
     }
 
     @Override

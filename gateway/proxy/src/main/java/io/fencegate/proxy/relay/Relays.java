@@ -171,6 +171,11 @@ public final class Relays {
         return turns.hasReady();
     }
 
+    /** Returns whether a client's responses are found only by a sweep. */
+    public boolean needsPolls() {
+        return !swept.isEmpty();
+    }
+
     /** Returns whether a server may send something at any time that a client waits for. */
     public boolean hasWaiters() {
         return waitingCount > 0;
