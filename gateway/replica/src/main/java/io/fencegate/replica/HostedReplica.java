@@ -1,5 +1,7 @@
 package io.fencegate.replica;
 
+import io.aeron.CommonContext;
+import io.aeron.ChannelUri;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
@@ -32,6 +34,9 @@ import org.agrona.concurrent.IdleStrategy;
 
 /** One run of a member, from its launch until it is closed: the cluster node, and the service that it hosts. */
 final class HostedReplica implements HostedService, NodeSupervisor.Run {
+    /** Half a term can await its commit, which limits the rate on a slow disk. A log that exists keeps its length. */
+    private static final int LOG_TERM_LENGTH = 4 << 20;
+
     private final Doorbell doorbell = new Doorbell();
     private final MemberConfig config;
     private final MemberContext memberContext;
@@ -147,6 +152,11 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
                         .withSpareLength(memberContext.disk()::spareLength)
                         .withLimits(memberContext.limits().agreement()));
         ConsensusSessions.ignoreUdpIngress(context);
+        if (config.node().storage().segmentLength() >= LOG_TERM_LENGTH) {
+            final ChannelUri log = ChannelUri.parse(context.logChannel());
+            log.put(CommonContext.TERM_LENGTH_PARAM_NAME, Integer.toString(LOG_TERM_LENGTH));
+            context.logChannel(log.toString());
+        }
     }
 
     @Override

@@ -24,11 +24,18 @@ import java.util.concurrent.atomic.AtomicLong;
 final class MemberJournal implements ReplicaJournal, Donor {
     private static final long SYNC_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /**
+     * With this much in an interval, the sync of a full segment or of a snapshot comes soon. One before that would also
+     * write the pages that are prepared ahead, and make each of them fault again.
+     */
+    private static final long BULK_LENGTH = 4 << 20;
+
     private final AppendedPosition toSync = new AppendedPosition();
     private final AtomicLong lastLocator = new AtomicLong();
     private final Journal journal;
     private final JournalAppender appender;
     private final Runnable idle;
+    private long intervalLength;
     private long syncedNs = System.nanoTime();
 
     /** {@code idle} is called while waiting for the journal's agents. */
@@ -68,6 +75,7 @@ final class MemberJournal implements ReplicaJournal, Donor {
             awaitRoom();
         }
         appender.appendReplicated(record);
+        intervalLength += record.bytes().capacity();
         if (isAlone || record.isBatchEnd()) {
             // A peer's copy ends here.
             lastLocator.setRelease(appender.lastLocator());
@@ -90,7 +98,10 @@ final class MemberJournal implements ReplicaJournal, Donor {
     void syncIfDue(final long nowNs) {
         if (nowNs - syncedNs >= SYNC_INTERVAL_NS) {
             syncedNs = nowNs;
-            toSync.publish(appender.position());
+            if (intervalLength < BULK_LENGTH) {
+                toSync.publish(appender.position());
+            }
+            intervalLength = 0;
         }
     }
 
