@@ -1,7 +1,7 @@
 package io.fencegate.codecs.wakeup;
 
-import io.fencegate.transport.driver.SocketWatcher;
 import io.fencegate.codecs.idle.WakeSignal;
+import io.fencegate.transport.driver.SocketWatcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;

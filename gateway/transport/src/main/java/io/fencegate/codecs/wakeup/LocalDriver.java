@@ -1,14 +1,13 @@
 package io.fencegate.codecs.wakeup;
 
-import io.fencegate.transport.driver.SocketWatcher;
-import io.fencegate.transport.driver.DriverPoller;
-import java.util.function.IntConsumer;
 import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import io.fencegate.transport.driver.AgentLoan;
 import io.fencegate.transport.driver.CommandTraffic;
+import io.fencegate.transport.driver.DriverPoller;
 import io.fencegate.transport.driver.SharedAgent;
+import io.fencegate.transport.driver.SocketWatcher;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.DatagramChannel;
@@ -23,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 

@@ -1,23 +1,23 @@
 package io.fencegate.transport.driver;
 
+import io.aeron.ChannelUri;
+import io.aeron.driver.Configuration;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
+import io.aeron.driver.media.SendChannelEndpoint;
+import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import io.aeron.protocol.SetupFlyweight;
-import java.util.concurrent.TimeUnit;
-import io.aeron.protocol.HeaderFlyweight;
-import io.aeron.driver.media.UdpChannel;
-import io.aeron.driver.media.SendChannelEndpoint;
-import io.aeron.driver.NetworkPublication;
 import java.util.List;
-import io.aeron.driver.MediaDriver;
+import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.status.AtomicCounter;
-import io.aeron.ChannelUri;
-import io.aeron.driver.Configuration;
 
 /**
  * A send endpoint that takes a block of frames at a time and splits it into datagrams, with {@link UdpOffload} if
@@ -67,7 +67,8 @@ public class BlockSendEndpoint extends SendChannelEndpoint {
         }
     }
 
-    protected BlockSendEndpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context) {
+    protected BlockSendEndpoint(
+            final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context) {
         super(channel, status, context);
         heartbeats = new HeartbeatFilter(context.imageLivenessTimeoutNs());
         defaultMtuLength = context.mtuLength();
@@ -79,8 +80,10 @@ public class BlockSendEndpoint extends SendChannelEndpoint {
         if (!udpChannel.isMultiDestination() && !udpChannel.isMulticast()) {
             heartbeats.add(Frames.key(publication), publication::timeOfLastStatusMessageNs);
         }
-        // Another publication can copy the MTU of a tagged one. None copies that of a Raft log, which has manual control.
-        final boolean isSuitable = udpChannel.isManualControlMode() || !udpChannel.hasTag() && !udpChannel.isMultiDestination();
+        // Another publication can copy the MTU of a tagged one. None copies that of a Raft log, which has manual
+        // control.
+        final boolean isSuitable =
+                udpChannel.isManualControlMode() || !udpChannel.hasTag() && !udpChannel.isMultiDestination();
         try {
             if (MTU_LENGTH != null && isSuitable && MTU_LENGTH.getInt(publication) >= defaultMtuLength) {
                 publications.put(Frames.key(publication), new Progress(MTU_LENGTH.getInt(publication)));
@@ -106,7 +109,9 @@ public class BlockSendEndpoint extends SendChannelEndpoint {
     /** With a null address, it sends to the channel's own destinations. */
     @Override
     public int send(final ByteBuffer buffer, final InetSocketAddress address) {
-        if (buffer.remaining() == DataHeaderFlyweight.HEADER_LENGTH && !Frames.hasPayload(buffer) && heartbeats.drops(buffer, System.nanoTime())) {
+        if (buffer.remaining() == DataHeaderFlyweight.HEADER_LENGTH
+                && !Frames.hasPayload(buffer)
+                && heartbeats.drops(buffer, System.nanoTime())) {
             return buffer.remaining();
         }
         if (buffer.remaining() == SetupFlyweight.HEADER_LENGTH) {
@@ -148,7 +153,8 @@ public class BlockSendEndpoint extends SendChannelEndpoint {
     private int sendSome(final ByteBuffer buffer, final InetSocketAddress address) {
         final int start = buffer.position();
         final int firstEnd = datagramEnd(buffer, start);
-        final boolean mayOffload = (address != null || !destinations.isEmpty()) && System.nanoTime() - offloadFromNs >= 0;
+        final boolean mayOffload =
+                (address != null || !destinations.isEmpty()) && System.nanoTime() - offloadFromNs >= 0;
         final int segmentsEnd = mayOffload ? segmentsEnd(buffer, start, firstEnd) : firstEnd;
         if (segmentsEnd > firstEnd) {
             if (trySendSegments(buffer.limit(segmentsEnd), address)) {
@@ -226,7 +232,8 @@ public class BlockSendEndpoint extends SendChannelEndpoint {
     }
 
     @Override
-    public void resendHook(final int sessionId, final int streamId, final int termId, final int termOffset, final int length) {
+    public void resendHook(
+            final int sessionId, final int streamId, final int termId, final int termOffset, final int length) {
         pauseOffload();
     }
 

@@ -67,7 +67,9 @@ public final class CommandTraffic {
 
     /** Returns whether a client has written a command that the driver has not read. */
     synchronized boolean hasUnread() {
-        final int writtenOffset = commandsReadOffset - RingBufferDescriptor.HEAD_POSITION_OFFSET + RingBufferDescriptor.TAIL_POSITION_OFFSET;
+        final int writtenOffset = commandsReadOffset
+                - RingBufferDescriptor.HEAD_POSITION_OFFSET
+                + RingBufferDescriptor.TAIL_POSITION_OFFSET;
         return file != null && file.getLongVolatile(writtenOffset) != file.getLongVolatile(commandsReadOffset);
     }
 

@@ -1,13 +1,13 @@
 package io.fencegate.transport.driver;
 
-import io.aeron.driver.Sender;
-import java.lang.reflect.Field;
-import java.lang.invoke.MethodHandle;
-import org.agrona.concurrent.Agent;
-import java.lang.invoke.MethodType;
-import org.agrona.concurrent.CompositeAgent;
-import java.lang.invoke.MethodHandles;
 import io.aeron.driver.Receiver;
+import io.aeron.driver.Sender;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.CompositeAgent;
 
 /**
  * The parts of a shared media driver's duty cycle. Each part visits every stream, so a thread that knows what has

@@ -1,13 +1,13 @@
 package io.fencegate.transport.driver;
 
 import io.aeron.driver.NetworkPublication;
-import org.agrona.collections.Hashing;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.agrona.BitUtil;
-import io.aeron.protocol.HeaderFlyweight;
+import org.agrona.collections.Hashing;
 
 /** Reads the headers of Aeron's frames in a buffer that is being sent, whatever the buffer's byte order. */
 public final class Frames {
@@ -27,7 +27,8 @@ public final class Frames {
 
     /** Returns a key for the publication of the buffer's first frame. */
     public static long key(final ByteBuffer buffer) {
-        return Hashing.compoundKey(streamId(buffer), intAt(buffer, buffer.position() + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET));
+        return Hashing.compoundKey(
+                streamId(buffer), intAt(buffer, buffer.position() + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET));
     }
 
     /** Returns the key that the frames of a publication have. */
@@ -45,7 +46,8 @@ public final class Frames {
     /** Returns the offset after a published frame. Only the header of a padding frame is sent. */
     public static int next(final ByteBuffer buffer, final int offset) {
         final int length = type(buffer, offset) == HeaderFlyweight.HDR_TYPE_PAD ? 0 : intAt(buffer, offset);
-        return offset + BitUtil.align(Math.max(length, DataHeaderFlyweight.HEADER_LENGTH), FrameDescriptor.FRAME_ALIGNMENT);
+        return offset
+                + BitUtil.align(Math.max(length, DataHeaderFlyweight.HEADER_LENGTH), FrameDescriptor.FRAME_ALIGNMENT);
     }
 
     /** Returns the type of the frame at an offset. */

@@ -1,11 +1,11 @@
 package io.fencegate.transport.driver;
 
-import java.util.function.LongSupplier;
-import java.util.concurrent.TimeUnit;
 import io.aeron.protocol.DataHeaderFlyweight;
-import org.agrona.collections.Long2ObjectHashMap;
-import java.nio.ByteBuffer;
 import io.aeron.protocol.HeaderFlyweight;
+import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * Thins out the heartbeats of idle streams, each of which wakes its receiver. Aeron sends ten a second. The first ones
@@ -52,7 +52,8 @@ final class HeartbeatFilter {
     /** Returns whether a frame without a payload is a heartbeat that need not be sent. */
     boolean drops(final ByteBuffer frame, final long nowNs) {
         final boolean isHeartbeat = Frames.type(frame, frame.position()) == HeaderFlyweight.HDR_TYPE_DATA
-                && (frame.get(frame.position() + HeaderFlyweight.FLAGS_FIELD_OFFSET) & DataHeaderFlyweight.EOS_FLAG) == 0;
+                && (frame.get(frame.position() + HeaderFlyweight.FLAGS_FIELD_OFFSET) & DataHeaderFlyweight.EOS_FLAG)
+                        == 0;
         final Stream stream = isHeartbeat ? streams.get(Frames.key(frame)) : null;
         if (stream == null) {
             return false;

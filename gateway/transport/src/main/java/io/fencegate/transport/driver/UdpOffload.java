@@ -1,12 +1,12 @@
 package io.fencegate.transport.driver;
 
+import java.io.FileDescriptor;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
-import org.agrona.SystemUtil;
+import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.nio.channels.DatagramChannel;
-import java.lang.invoke.MethodHandles;
-import java.io.FileDescriptor;
+import org.agrona.SystemUtil;
 
 /**
  * Linux's UDP segmentation and receive offload, with which one system call moves many datagrams. The datagrams on the
@@ -56,10 +56,21 @@ public final class UdpOffload {
                             Class.forName("sun.nio.ch.SelChImpl"), "getFD", MethodType.methodType(FileDescriptor.class))
                     .asType(MethodType.methodType(FileDescriptor.class, DatagramChannel.class));
             // Its parameters are fd, mayNeedConversion, level, option, value and isIPv6.
-            final MethodHandle set = lookup.findStatic(net, "setIntOption0", MethodType.methodType(
-                    void.class, FileDescriptor.class, boolean.class, int.class, int.class, int.class, boolean.class));
-            final MethodHandle anyFamily = MethodHandles.insertArguments(set, set.type().parameterCount() - 1, false);
-            return MethodHandles.filterArguments(MethodHandles.insertArguments(anyFamily, 1, false, SOL_UDP), 0, descriptor);
+            final MethodHandle set = lookup.findStatic(
+                    net,
+                    "setIntOption0",
+                    MethodType.methodType(
+                            void.class,
+                            FileDescriptor.class,
+                            boolean.class,
+                            int.class,
+                            int.class,
+                            int.class,
+                            boolean.class));
+            final MethodHandle anyFamily =
+                    MethodHandles.insertArguments(set, set.type().parameterCount() - 1, false);
+            return MethodHandles.filterArguments(
+                    MethodHandles.insertArguments(anyFamily, 1, false, SOL_UDP), 0, descriptor);
         } catch (final ReflectiveOperationException notOpen) {
             return null;
         }

@@ -1,37 +1,38 @@
 package io.fencegate.transport.driver;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.io.IOException;
-import java.nio.file.Path;
-import io.fencegate.testsupport.Await;
-import io.aeron.driver.status.SystemCounterDescriptor;
-import java.util.Queue;
-import java.nio.channels.DatagramChannel;
-import java.net.InetSocketAddress;
+
 import io.aeron.Aeron;
-import io.aeron.driver.MediaDriver;
-import java.nio.ByteBuffer;
-import org.junit.jupiter.api.Test;
-import io.fencegate.codecs.wakeup.LocalDriver;
-import io.aeron.driver.media.ReceiveChannelEndpoint;
+import io.aeron.FragmentAssembler;
 import io.aeron.Publication;
-import org.agrona.concurrent.UnsafeBuffer;
+import io.aeron.Subscription;
+import io.aeron.driver.Configuration;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.media.ReceiveChannelEndpoint;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.testsupport.Await;
+import io.fencegate.transport.driver.server.WakingReceiveEndpoint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import org.junit.jupiter.api.io.TempDir;
 import java.util.List;
-import io.fencegate.transport.driver.server.WakingReceiveEndpoint;
+import java.util.Queue;
 import java.util.Random;
-import java.net.InetAddress;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.aeron.driver.Configuration;
-import io.aeron.driver.ThreadingMode;
-import io.aeron.Subscription;
-import io.aeron.FragmentAssembler;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Messages of all lengths, from a driver that sends blocks to one of Aeron's own or of a server. */
 class BlockSendEndpointTest {
@@ -48,15 +49,16 @@ class BlockSendEndpointTest {
     @ValueSource(doubles = {0, 0.01})
     void theNetworkSeesOnlyDatagramsOfTheMtu(final double lossRate) {
         final Random losses = new Random(1);
-        transferTo(context("receiver").receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) ->
-                new ReceiveChannelEndpoint(channel, dispatcher, status, concluded) {
-                    @Override
-                    public InetSocketAddress receive(final ByteBuffer buffer) {
-                        final InetSocketAddress source = super.receive(buffer);
-                        longestDatagram.accumulateAndGet(buffer.position(), Math::max);
-                        return source == null || losses.nextDouble() < lossRate ? null : source;
-                    }
-                }));
+        transferTo(context("receiver")
+                .receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) ->
+                        new ReceiveChannelEndpoint(channel, dispatcher, status, concluded) {
+                            @Override
+                            public InetSocketAddress receive(final ByteBuffer buffer) {
+                                final InetSocketAddress source = super.receive(buffer);
+                                longestDatagram.accumulateAndGet(buffer.position(), Math::max);
+                                return source == null || losses.nextDouble() < lossRate ? null : source;
+                            }
+                        }));
 
         assertEquals(MTU, longestDatagram.get());
         assertTrue(longestBlock.get() > 10 * MTU, longestBlock::toString);
@@ -73,7 +75,8 @@ class BlockSendEndpointTest {
     @Test
     void oneSendAndOneReadMoveSeveralDatagrams() throws IOException {
         try (DatagramChannel from = DatagramChannel.open();
-                DatagramChannel to = DatagramChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+                DatagramChannel to =
+                        DatagramChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             final ByteBuffer received = ByteBuffer.allocate(2 * MTU);
             assertTrue(UdpOffload.trySegment(from, MTU));
             from.send(ByteBuffer.allocate(MTU + 1), to.getLocalAddress());
@@ -93,7 +96,8 @@ class BlockSendEndpointTest {
         try (MediaDriver sendingDriver = MediaDriver.launch(sender());
                 MediaDriver receivingDriver = MediaDriver.launch(receiver);
                 Aeron from = Aeron.connect(new Aeron.Context().aeronDirectoryName(sendingDriver.aeronDirectoryName()));
-                Aeron to = Aeron.connect(new Aeron.Context().aeronDirectoryName(receivingDriver.aeronDirectoryName()))) {
+                Aeron to =
+                        Aeron.connect(new Aeron.Context().aeronDirectoryName(receivingDriver.aeronDirectoryName()))) {
             final Subscription input = to.addSubscription("aeron:udp?endpoint=127.0.0.1:0", 1);
             final Publication output = from.addExclusivePublication(
                     "aeron:udp?term-length=512k|endpoint=" + Await.value(input::resolvedEndpoint, input::toString), 1);
@@ -127,14 +131,15 @@ class BlockSendEndpointTest {
     }
 
     private MediaDriver.Context sender() {
-        return context("sender").sendChannelEndpointSupplier((channel, status, concluded) ->
-                new BlockSendEndpoint(channel, status, concluded) {
-                    @Override
-                    public int send(final ByteBuffer buffer, final InetSocketAddress address) {
-                        longestBlock.accumulateAndGet(buffer.remaining(), Math::max);
-                        return super.send(buffer, address);
-                    }
-                });
+        return context("sender")
+                .sendChannelEndpointSupplier(
+                        (channel, status, concluded) -> new BlockSendEndpoint(channel, status, concluded) {
+                            @Override
+                            public int send(final ByteBuffer buffer, final InetSocketAddress address) {
+                                longestBlock.accumulateAndGet(buffer.remaining(), Math::max);
+                                return super.send(buffer, address);
+                            }
+                        });
     }
 
     private MediaDriver.Context context(final String name) {

@@ -1,15 +1,17 @@
 package io.fencegate.transport.driver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.concurrent.TimeUnit;
+
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import java.nio.ByteBuffer;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeEach;
-import io.aeron.protocol.DataHeaderFlyweight;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
+/** Aeron offers a heartbeat every 100 ms. */
 class HeartbeatFilterTest {
     private final HeartbeatFilter filter = new HeartbeatFilter(TimeUnit.SECONDS.toNanos(10));
     private final ByteBuffer frame = ByteBuffer.allocate(DataHeaderFlyweight.HEADER_LENGTH);

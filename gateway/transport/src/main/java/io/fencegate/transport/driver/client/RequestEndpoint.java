@@ -1,12 +1,11 @@
 package io.fencegate.transport.driver.client;
 
-import io.fencegate.transport.driver.BlockSendEndpoint;
 import io.aeron.CommonContext;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.StatusMessageFlyweight;
+import io.fencegate.transport.driver.BlockSendEndpoint;
 import io.fencegate.transport.driver.ControlPollTimer;
 import io.fencegate.transport.driver.StatusReader;
 import io.fencegate.transport.net.HostAddresses;

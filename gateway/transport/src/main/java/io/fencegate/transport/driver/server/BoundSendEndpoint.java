@@ -1,14 +1,13 @@
 package io.fencegate.transport.driver.server;
 
-import io.fencegate.transport.driver.BlockSendEndpoint;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
-import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.protocol.ErrorFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
+import io.fencegate.transport.driver.BlockSendEndpoint;
 import java.net.InetSocketAddress;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2ObjectHashMap;

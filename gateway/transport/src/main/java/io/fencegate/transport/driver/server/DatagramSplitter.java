@@ -1,15 +1,15 @@
 package io.fencegate.transport.driver.server;
 
-import org.agrona.concurrent.UnsafeBuffer;
-import io.aeron.protocol.SetupFlyweight;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
-import java.net.InetSocketAddress;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import io.fencegate.transport.driver.UdpOffload;
+import java.net.InetSocketAddress;
 import java.nio.ByteOrder;
 import org.agrona.BitUtil;
-import io.aeron.protocol.HeaderFlyweight;
-import io.fencegate.transport.driver.UdpOffload;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Separates the datagrams that {@link UdpOffload} has joined. Consecutive frames of one stream stay together, because
@@ -30,7 +30,8 @@ final class DatagramSplitter {
     }
 
     /** If the buffer has several parts, passes each to the endpoint and returns true. */
-    boolean trySplit(final UnsafeBuffer buffer, final int length, final InetSocketAddress source, final int transportIndex) {
+    boolean trySplit(
+            final UnsafeBuffer buffer, final int length, final InetSocketAddress source, final int transportIndex) {
         if (buffer == part || partEnd(buffer, 0, length) == length) {
             return false;
         }

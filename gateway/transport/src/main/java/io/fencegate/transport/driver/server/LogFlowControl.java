@@ -1,12 +1,12 @@
 package io.fencegate.transport.driver.server;
 
+import io.aeron.driver.MaxMulticastFlowControl;
+import io.aeron.driver.MediaDriver;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.StatusMessageFlyweight;
 import java.net.InetSocketAddress;
-import io.aeron.driver.MaxMulticastFlowControl;
-import java.util.concurrent.TimeUnit;
-import io.aeron.driver.MediaDriver;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Sends a Raft log as fast as the fastest follower takes it, but waits briefly for one that would otherwise fall too far
@@ -46,7 +46,8 @@ public final class LogFlowControl extends MaxMulticastFlowControl {
 
     /** Installs it in the context of a node's driver, whose only stream with several receivers is the log. */
     public static void install(final MediaDriver.Context context) {
-        context.multicastFlowControlSupplier((channel, streamId, registrationId) -> new LogFlowControl(context.mtuLength()));
+        context.multicastFlowControlSupplier(
+                (channel, streamId, registrationId) -> new LogFlowControl(context.mtuLength()));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.fencegate.transport.driver.server;
 
-import io.fencegate.codecs.wakeup.LocalDriver;
 import io.aeron.AeronCounters;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.DriverConductorProxy;
@@ -12,6 +11,7 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.StreamCounter;
 import io.aeron.protocol.SetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
+import io.fencegate.codecs.wakeup.LocalDriver;
 import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
@@ -108,7 +108,11 @@ final class ResponseHandshake {
         private final Long2ObjectHashMap<NetworkPublication> unconnected = new Long2ObjectHashMap<>();
         private final CountersReader counters;
 
-        Endpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context, final LocalDriver driver) {
+        Endpoint(
+                final UdpChannel channel,
+                final AtomicCounter status,
+                final MediaDriver.Context context,
+                final LocalDriver driver) {
             super(channel, status, context, driver);
             counters = context.countersManager();
         }

@@ -1,19 +1,18 @@
 package io.fencegate.transport.driver.server;
 
-import io.fencegate.codecs.wakeup.LocalDriver;
-import io.aeron.protocol.DataHeaderFlyweight;
-import io.fencegate.transport.driver.DriverPoller;
-import io.aeron.driver.NetworkPublication;
-import io.fencegate.transport.driver.Frames;
-import io.aeron.driver.status.SystemCounterDescriptor;
-import io.aeron.cluster.codecs.MessageHeaderDecoder;
-import io.aeron.cluster.codecs.CommitPositionDecoder;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.codecs.CommitPositionDecoder;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
+import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.transport.driver.ControlPollTimer;
+import io.fencegate.transport.driver.DriverPoller;
+import io.fencegate.transport.driver.Frames;
 import io.fencegate.transport.driver.StatusReader;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -28,14 +27,19 @@ import org.agrona.concurrent.status.AtomicCounter;
  */
 class ServerSendEndpoint extends MemberSendEndpoint {
     private static final int CONSENSUS_STREAM_ID = ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT;
-    private static final int TEMPLATE_ID_OFFSET = DataHeaderFlyweight.HEADER_LENGTH + MessageHeaderDecoder.templateIdEncodingOffset();
+    private static final int TEMPLATE_ID_OFFSET =
+            DataHeaderFlyweight.HEADER_LENGTH + MessageHeaderDecoder.templateIdEncodingOffset();
 
     private final ControlPollTimer timer = new ControlPollTimer();
     private final StatusReader reader = new StatusReader(this, super::receive);
     private final AtomicCounter shortSends;
     private final LocalDriver driver;
 
-    ServerSendEndpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context, final LocalDriver driver) {
+    ServerSendEndpoint(
+            final UdpChannel channel,
+            final AtomicCounter status,
+            final MediaDriver.Context context,
+            final LocalDriver driver) {
         super(channel, status, context);
         this.driver = driver;
         shortSends = context.systemCounters().get(SystemCounterDescriptor.SHORT_SENDS);

@@ -1,6 +1,5 @@
 package io.fencegate.transport.driver.server;
 
-import io.fencegate.transport.driver.UdpOffload;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveDestinationTransport;
@@ -8,6 +7,7 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.transport.driver.UdpOffload;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;

@@ -1,15 +1,17 @@
 package io.fencegate.transport.driver.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
-import io.aeron.protocol.DataHeaderFlyweight;
-import java.util.List;
-import java.util.ArrayList;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Datagrams as the kernel joins them. */
 class DatagramSplitterTest {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
     private int length;

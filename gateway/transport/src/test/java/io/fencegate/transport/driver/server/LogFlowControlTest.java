@@ -1,12 +1,14 @@
 package io.fencegate.transport.driver.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.concurrent.TimeUnit;
-import java.nio.ByteBuffer;
-import org.junit.jupiter.api.Test;
-import io.aeron.protocol.StatusMessageFlyweight;
-import org.junit.jupiter.api.BeforeEach;
 
+import io.aeron.protocol.StatusMessageFlyweight;
+import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A leader with a fast and a slow follower. */
 class LogFlowControlTest {
     private static final int TERM_BITS = 20;
     private static final int WINDOW = 512 * 1024;
@@ -57,7 +59,8 @@ class LogFlowControlTest {
     }
 
     private void report(final long follower, final long position) {
-        final StatusMessageFlyweight status = new StatusMessageFlyweight(ByteBuffer.allocate(StatusMessageFlyweight.HEADER_LENGTH))
+        final StatusMessageFlyweight status = new StatusMessageFlyweight(
+                        ByteBuffer.allocate(StatusMessageFlyweight.HEADER_LENGTH))
                 .receiverId(follower)
                 .consumptionTermId((int) (position >> TERM_BITS))
                 .consumptionTermOffset((int) (position % (1 << TERM_BITS)))
