@@ -1,21 +1,13 @@
 package io.fencegate.app;
 
-import io.fencegate.journal.JournalIdentity;
-import io.fencegate.journal.JournalConfig;
-import io.fencegate.journal.Floor;
 import com.sun.net.httpserver.HttpServer;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLContext;
-import java.security.GeneralSecurityException;
-import java.io.File;
-import io.aeron.Aeron;
-import io.aeron.cluster.client.AeronCluster;
 import io.fencegate.assembly.output.Terminal;
-import io.fencegate.client.FencegateClient;
-import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
-import io.fencegate.transport.net.HostAddresses;
+import io.fencegate.journal.Floor;
+import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.JournalIdentity;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,15 +15,17 @@ import java.io.PrintStream;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 
 /**
  * The training run for class data sharing: loads the classes that commands and servers need, so that the launcher can archive
@@ -101,7 +95,9 @@ final class Rehearsal {
         engine.setUseClientMode(true);
         engine.beginHandshake();
         HttpServer.create().stop(0);
-        JournalIdentity.declare(new JournalConfig(directory.resolve("journal"), FILE_LENGTH, 0, FILE_LENGTH), Floor.NONE);
+        // This fails if the cache was deleted meanwhile, which the journal would create again.
+        final Path journal = Files.createDirectory(directory.resolve("journal"));
+        JournalIdentity.declare(new JournalConfig(journal, FILE_LENGTH, 0, FILE_LENGTH), Floor.NONE);
     }
 
     /** Runs the most common commands against sockets that never respond, and returns their exit codes. */

@@ -1,13 +1,12 @@
 package io.fencegate.app;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.fencegate.journal.disk.JournalDirectory;
-import org.slf4j.LoggerFactory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.journal.disk.JournalDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;

@@ -339,7 +339,8 @@ public final class GatewayAgents implements AutoCloseable {
         if (sealer.hasKey() || !credentials.book().isEmpty()) {
             runResting(
                     new KeyAgent(config.keys(), keys, sealer, credentials, counters::countKeyFailure, errors, clock),
-                    () -> false, new SleepingMillisIdleStrategy(KeyAgent.IDLE_MS));
+                    () -> false,
+                    new SleepingMillisIdleStrategy(KeyAgent.IDLE_MS));
         }
     }
 

@@ -1,15 +1,11 @@
 package io.fencegate.assembly.role;
 
-import io.fencegate.cluster.config.ClusterThread;
-import io.fencegate.cluster.config.ThreadingConfig;
-import io.fencegate.cluster.config.NodeConfig;
-import java.util.concurrent.ThreadFactory;
-import io.fencegate.assembly.driver.UnusedCounters;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.driver.DriverFiles;
 import io.fencegate.assembly.driver.SharedMemory;
+import io.fencegate.assembly.driver.UnusedCounters;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.FailureText;
@@ -22,7 +18,10 @@ import io.fencegate.assembly.secret.LoggingKeySource;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.cluster.DirectoryInUseException;
 import io.fencegate.cluster.NodeListener;
+import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.config.ThreadingConfig;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.core.grant.SealKey;
@@ -37,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -184,7 +184,9 @@ public final class GatewayMembers {
         try {
             final MemberConfig config = settings.config(id, addresses, directory, gateway, floor);
             return GatewayMember.launch(
-                    freeingUnusedCounters(placement.apply(config)), new Listener(components), () -> SharedMemory.protect(aeronDirectory));
+                    freeingUnusedCounters(placement.apply(config)),
+                    new Listener(components),
+                    () -> SharedMemory.protect(aeronDirectory));
         } catch (final CorruptFileException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,
@@ -206,7 +208,9 @@ public final class GatewayMembers {
                 given.factories().apply(ClusterThread.DRIVER), node.storage().aeronDirectory());
         final ThreadingConfig threading = new ThreadingConfig(
                 given.idlePolicy(),
-                thread -> thread == ClusterThread.DRIVER ? driver : given.factories().apply(thread),
+                thread -> thread == ClusterThread.DRIVER
+                        ? driver
+                        : given.factories().apply(thread),
                 given.idleDecorator());
         return config.withNode(node.storage(), threading, node.maintenance());
     }

@@ -1,11 +1,11 @@
 package io.fencegate.assembly.role;
 
-import io.fencegate.assembly.driver.UnusedCounters;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.driver.DriverFiles;
 import io.fencegate.assembly.driver.SharedMemory;
+import io.fencegate.assembly.driver.UnusedCounters;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.FailureText;
@@ -213,7 +213,8 @@ public final class Sequencers {
                             .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
                             .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                             .withThreads(thread -> thread == NodeThread.DRIVER
- ? UnusedCounters.freeingBefore(threads.named(thread.label()), aeronDirectory) : threads.named(thread.label())),
+                                    ? UnusedCounters.freeingBefore(threads.named(thread.label()), aeronDirectory)
+                                    : threads.named(thread.label())),
                     OwnAddress.bindHost(configuration, members.get(node).host()),
                     repair(configuration),
                     bootstrapObstacle,

@@ -1,16 +1,17 @@
 package io.fencegate.assembly.driver;
 
-import java.io.IOException;
-import java.io.BufferedReader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+
+import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.aeron.CncFileDescriptor;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Path;
 import org.agrona.concurrent.status.CountersManager;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The space that a media driver's counters take. */
 class UnusedCountersTest {
@@ -48,7 +49,8 @@ class UnusedCountersTest {
     }
 
     private static long allocatedKib(final Path file) throws IOException {
-        try (BufferedReader output = new ProcessBuilder("du", "-k", file.toString()).start().inputReader()) {
+        try (BufferedReader output =
+                new ProcessBuilder("du", "-k", file.toString()).start().inputReader()) {
             return Long.parseLong(output.readLine().split("\t")[0]);
         }
     }
