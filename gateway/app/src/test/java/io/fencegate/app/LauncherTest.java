@@ -109,12 +109,16 @@ class LauncherTest {
     }
 
     @Test
-    void aClusterHostUsesG1UnlessTheUserChoosesACollector() throws Exception {
-        final Map<String, String> chosen = Map.of("FENCEGATE_JVM_ARGS", "-XX:-UseSerialGC -XX:+UseZGC");
+    void aSequencerNodeGetsItsCollectorUnlessTheUserChoosesOne() throws Exception {
+        final String raft = "@" + home + "/tuning/jvm/raft.args";
+        for (final String command : List.of("server", "sequencer", "up")) {
+            final List<String> args = launch(List.of(command, "--profile=server")).args();
+            assertTrue(args.indexOf(raft) > args.indexOf("@" + home + "/tuning/profiles/server/jvm.args"), command);
+        }
 
-        assertTrue(launch(List.of("server")).args().contains("-XX:+UseG1GC"));
-        assertFalse(launch(List.of("server"), chosen).args().contains("-XX:+UseG1GC"));
-        assertFalse(launch(List.of("up")).args().contains("-XX:+UseG1GC"));
+        final Map<String, String> chosen = Map.of("FENCEGATE_JVM_ARGS", "-XX:-UseSerialGC -XX:+UseZGC");
+        assertFalse(launch(List.of("server"), chosen).args().contains(raft));
+        assertFalse(launch(List.of("gateway")).args().contains(raft));
     }
 
     @Test
@@ -413,7 +417,7 @@ class LauncherTest {
 
     private void copyTuning() throws IOException {
         final Path source = SCRIPT.resolveSibling("tuning/jvm");
-        for (final String file : List.of("required.args", "required-from-24.args", "command.args")) {
+        for (final String file : List.of("required.args", "required-from-24.args", "command.args", "raft.args")) {
             Files.copy(
                     source.resolve(file),
                     home.resolve("tuning/jvm").resolve(file),
