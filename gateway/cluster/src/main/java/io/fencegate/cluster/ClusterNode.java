@@ -171,6 +171,11 @@ public final class ClusterNode implements AutoCloseable {
         idleStrategies.wakeDriver();
     }
 
+    /** Like {@link #wakeDriver()}, but may send on the calling thread, which saves a hand-off. Does not allocate. */
+    public void flush() {
+        idleStrategies.flush();
+    }
+
     /** {@return this node's member ID, counted from 0} */
     public int memberId() {
         return config.memberId();

@@ -57,6 +57,7 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
                         config.gateway(), memberId, config.node().members().size()),
                 doorbell::wake,
                 () -> node.wakeDriver(),
+                () -> node.flush(),
                 (agent, cause) -> listener.onStopped(
                         memberId,
                         NodeListener.Reason.SERVICE_FAILED,

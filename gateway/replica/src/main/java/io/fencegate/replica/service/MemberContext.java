@@ -14,6 +14,7 @@ import io.fencegate.storage.GatewayConfig;
  * @param limits the limits that all members have
  * @param wakeService ends the service thread's sleep
  * @param wakeConsensus ends the sleep of the thread that runs the consensus module and the media driver
+ * @param flush gets the published responses sent
  * @param failStop called when a background agent fails
  */
 public record MemberContext(
@@ -24,4 +25,5 @@ public record MemberContext(
         LimitsFile limits,
         Runnable wakeService,
         Runnable wakeConsensus,
+        Runnable flush,
         FailStop failStop) {}

@@ -176,12 +176,14 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
             cycleWork = eventLoop.doWork();
             work += cycleWork;
         } while (cycleWork > 1 && ++cycles < CYCLES_PER_BATCH && leader.wantsMoreRequests());
-        work += leader.afterRequests();
-        if (work > 0) {
+        final int proposals = leader.afterRequests();
+        if (proposals > 0) {
             context.wakeConsensus().run();
+        } else if (work > 0) {
+            context.flush().run();
         }
         replica.journal().syncIfDue(nowNs);
-        return work + replica.wakeAgents();
+        return work + proposals + replica.wakeAgents();
     }
 
     @Override

@@ -201,6 +201,14 @@ public final class LocalDriver {
         }
     }
 
+    /** Called by the driver for a datagram that follows a lost one. */
+    public void onGap() {
+        final DriverPoller attached = poller;
+        if (attached != null) {
+            attached.onGap();
+        }
+    }
+
     /** Called by the driver for a setup message. */
     public void onSetup() {
         final DriverPoller attached = poller;

@@ -137,8 +137,11 @@ public class BlockSendEndpoint extends SendChannelEndpoint {
         while (offset < end) {
             final int sent = sendSome(buffer.limit(end).position(offset), address);
             if (sent == 0) {
-                progress.place = place;
-                progress.length = offset - start;
+                // A retransmission is of an earlier place, and must not make a block start again.
+                if (progress.length == 0 || place - progress.place >= 0) {
+                    progress.place = place;
+                    progress.length = offset - start;
+                }
                 return 0;
             }
             offset += sent;

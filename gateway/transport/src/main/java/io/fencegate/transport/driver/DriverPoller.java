@@ -8,7 +8,7 @@ import java.util.function.IntConsumer;
  * or the send step. The whole duty cycle runs at an interval, and at every event while the driver is busy with commands
  * or a bulk transfer.
  *
- * <p>Only its thread may receive; any thread may call the rest. Does not allocate.
+ * <p>Only its thread may call {@link #receive()} and {@link #send()}; any thread may call the rest. Does not allocate.
  */
 public final class DriverPoller {
     /** Bounds the delay of flow control, loss reports and deferred messages while there are events. */
@@ -20,7 +20,7 @@ public final class DriverPoller {
     /** Half of the smallest window, so that flow control runs before a sender has to wait for it. */
     private static final int BULK_LENGTH = 16 * 1024;
 
-    /** How long the driver counts as busy after a command or a bulk transfer. */
+    /** How long the driver counts as busy after a command, a loss or a bulk transfer. */
     private static final long BUSY_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** Their next step may come without a wake-up, so a sleep lasts this part of the time since the last one. */
@@ -33,6 +33,7 @@ public final class DriverPoller {
 
     private final SharedAgent.Step receiveStep = this::receiveAll;
     private final SharedAgent.Step sendStep = this::sendAll;
+    private final SharedAgent.Step flushStep = this::sendPublished;
     private final SharedAgent agent;
     private final DriverSteps steps;
     private final CommandTraffic commands;
@@ -40,14 +41,15 @@ public final class DriverPoller {
     private final IntConsumer onTraffic;
     private final Runnable onPolled;
     private final Thread thread = Thread.currentThread();
-    private volatile long bulkNs = System.nanoTime();
-    private volatile long wholeCycleDueNs = bulkNs;
+    private volatile long busyNs = System.nanoTime();
+    private volatile long wholeCycleDueNs = busyNs;
     private volatile boolean hasDeferred;
     private volatile boolean hasWorkLeft;
 
     // Guarded by the agent's lock.
     private int length;
     private boolean mayDefer;
+    private boolean isReceiving;
 
     /**
      * Creates a poller for the calling thread.
@@ -87,10 +89,15 @@ public final class DriverPoller {
         final int workCount = agent.tryRun(sendStep);
         if (workCount == SharedAgent.BUSY) {
             hasWorkLeft = true;
-        } else if (isCurrentThread()) {
+        } else {
             onPolled.run();
         }
         return workCount;
+    }
+
+    /** Sends what has been published, and reads no socket. Returns false if the poller's thread has to follow up. */
+    public boolean tryFlush() {
+        return agent.tryRun(flushStep) != SharedAgent.BUSY && !hasWorkLeft && !isBusy() && !commands.hasUnread();
     }
 
     /** Returns whether {@link #send()} has work even if nothing was published. */
@@ -122,7 +129,7 @@ public final class DriverPoller {
     /** Called by the driver once it has stored a datagram with a payload. */
     public void onReceived(final int streamId) {
         onTraffic.accept(streamId);
-        if (!isCurrentThread()) {
+        if (!isReceiving) {
             watcher.wake();
         }
     }
@@ -130,6 +137,11 @@ public final class DriverPoller {
     /** Called by the driver once it has sent a datagram with a payload. */
     public void onSent(final int streamId) {
         onTraffic.accept(streamId);
+    }
+
+    /** Called by the driver after a loss, whose report takes several whole duty cycles. */
+    public void onGap() {
+        busyNs = System.nanoTime();
     }
 
     /** Called by the driver for a setup message, for which its conductor may have to create an image. */
@@ -147,18 +159,28 @@ public final class DriverPoller {
 
     private long quietNs() {
         final long nowNs = System.nanoTime();
-        return Math.max(0, Math.min(nowNs - bulkNs, nowNs - commands.changedNs()));
+        return Math.max(0, Math.min(nowNs - busyNs, nowNs - commands.changedNs()));
     }
 
     private int receiveAll() throws Exception {
         int repeats = 0;
-        while (repeats < REPEATS_MAX && count(steps.receive()) > 0) {
-            repeats++;
+        isReceiving = true;
+        try {
+            while (repeats < REPEATS_MAX && count(steps.receive()) > 0) {
+                repeats++;
+            }
+        } finally {
+            isReceiving = false;
         }
         return repeats;
     }
 
     private int sendAll() throws Throwable {
+        sendPublished();
+        return isDue() ? runWholeCycles() : 0;
+    }
+
+    private int sendPublished() throws Throwable {
         int repeats = 0;
         mayDefer = true;
         try {
@@ -168,7 +190,10 @@ public final class DriverPoller {
         } finally {
             mayDefer = false;
         }
-        return repeats == REPEATS_MAX || isDue() ? runWholeCycles() : 0;
+        if (repeats == REPEATS_MAX) {
+            hasWorkLeft = true;
+        }
+        return repeats;
     }
 
     private int runWholeCycles() throws Exception {
@@ -191,7 +216,7 @@ public final class DriverPoller {
         length += workCount;
         if (length >= BULK_LENGTH) {
             length = 0;
-            bulkNs = System.nanoTime();
+            busyNs = System.nanoTime();
         }
         return workCount;
     }

@@ -59,6 +59,11 @@ public interface NodeIdleStrategies extends AutoCloseable {
     /** Makes the driver send what has been offered. Any thread may call it. */
     default void wakeDriver() {}
 
+    /** Like {@link #wakeDriver()}, but may send on the calling thread instead. */
+    default void flush() {
+        wakeDriver();
+    }
+
     /** Ends long sleeps, because the components are about to be closed, and each close waits for a thread. */
     default void onClosing() {}
 

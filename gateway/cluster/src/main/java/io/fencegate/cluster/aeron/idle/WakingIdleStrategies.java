@@ -1,5 +1,6 @@
 package io.fencegate.cluster.aeron.idle;
 
+import java.util.concurrent.locks.LockSupport;
 import io.fencegate.codecs.idle.WakeSignal;
 import org.agrona.concurrent.IdleStrategy;
 import io.fencegate.transport.driver.SharedAgent;
@@ -39,6 +40,11 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
     private static final int LOG_STREAM_ID = ConsensusModule.Configuration.logStreamId();
     private static final int INGRESS_STREAM_ID = AeronCluster.Configuration.ingressStreamId();
     private static final int ARCHIVE_STREAM_ID = AeronArchive.Configuration.controlStreamId();
+
+    /** As Aeron chooses it for the consensus module. */
+    private static final int ARCHIVE_RESPONSE_STREAM_ID = AeronArchive.Configuration.controlResponseStreamId() + 100;
+
+    private static final long ARCHIVE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** The consensus module handles new sessions at this interval. */
     private static final long SLOW_TICK_MS = 10;
@@ -109,7 +115,22 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
             wakeOthers();
             errors.onError(error);
         });
-        return context.idleStrategySupplier(() -> decorator.apply(strategy));
+        return context.archiveContext(archiveClientOfConsensus()).idleStrategySupplier(() -> decorator.apply(strategy));
+    }
+
+    /** A leader blocks on its archive to start a follower's catch-up, and the archive in turn needs the driver. */
+    private AeronArchive.Context archiveClientOfConsensus() {
+        return new AeronArchive.Context()
+                .controlRequestChannel(AeronArchive.Configuration.localControlChannel())
+                .controlResponseChannel(AeronArchive.Configuration.localControlChannel())
+                .controlRequestStreamId(AeronArchive.Configuration.localControlStreamId())
+                .controlResponseStreamId(ARCHIVE_RESPONSE_STREAM_ID)
+                .idleStrategy(new WorkCountIdleStrategy(workCount -> {
+                    wakeOthers();
+                    if (workCount == 0) {
+                        LockSupport.parkNanos(ARCHIVE_PAUSE_NS);
+                    }
+                }));
     }
 
     @Override
@@ -144,8 +165,14 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
 
     /** What the service has applied opens the log's window, which matters only in a bulk transfer. */
     private void afterServiceWork() {
-        final boolean isUnsent = doesServiceRunDriver && isLeader && poller.send() == SharedAgent.BUSY;
-        if (isUnsent || !isCalm) {
+        if (!isCalm || doesServiceRunDriver && isLeader) {
+            flush();
+        }
+    }
+
+    @Override
+    public void flush() {
+        if (!isCalm || !poller.tryFlush()) {
             wakeDriver();
         }
     }

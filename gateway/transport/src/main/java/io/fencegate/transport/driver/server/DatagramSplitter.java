@@ -24,8 +24,10 @@ final class DatagramSplitter {
     private final DataHeaderFlyweight data = new DataHeaderFlyweight();
     private final SetupFlyweight setup = new SetupFlyweight();
     private final ReceiveChannelEndpoint endpoint;
+    private final StreamEnds ends;
 
-    DatagramSplitter(final ReceiveChannelEndpoint endpoint) {
+    DatagramSplitter(final ReceiveChannelEndpoint endpoint, final StreamEnds ends) {
+        this.ends = ends;
         this.endpoint = endpoint;
     }
 
@@ -54,8 +56,19 @@ final class DatagramSplitter {
         }
     }
 
-    /** Returns where a part ends. After a false length, or before less than a header, that is the end of the buffer. */
-    static int partEnd(final UnsafeBuffer buffer, final int start, final int length) {
+    /** Aeron drops a whole packet if it has the first frame, so new frames are also separated from repeated ones. */
+    int partEnd(final UnsafeBuffer buffer, final int start, final int length) {
+        final int end = runEnd(buffer, start, length);
+        if (end - start < 2 * HEADER_LENGTH || !isData(buffer, start)) {
+            return end;
+        }
+        data.wrap(buffer, start, end - start);
+        final int repeated = ends.overlap(data);
+        return repeated >= HEADER_LENGTH && repeated < end - start ? start + repeated : end;
+    }
+
+    /** Returns where consecutive frames end. After a false length, or before less than a header, that is the end of the buffer. */
+    private static int runEnd(final UnsafeBuffer buffer, final int start, final int length) {
         int offset = start;
         while (length - offset >= 2 * HEADER_LENGTH) {
             final int frameLength = intAt(buffer, offset);

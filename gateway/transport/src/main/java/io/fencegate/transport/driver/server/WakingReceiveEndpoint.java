@@ -27,7 +27,8 @@ import org.agrona.concurrent.status.AtomicCounter;
  */
 public final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
     private final List<DatagramChannel> sockets = new CopyOnWriteArrayList<>();
-    private final DatagramSplitter splitter = new DatagramSplitter(this);
+    private final StreamEnds ends = new StreamEnds();
+    private final DatagramSplitter splitter = new DatagramSplitter(this, ends);
     private final LocalDriver driver;
 
     /** Null in a client's driver. */
@@ -139,7 +140,11 @@ public final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
             return length;
         }
         final int received = super.onDataPacket(header, buffer, length, source, transportIndex);
-        if (header.frameLength() > 0) {
+        if (received > 0 && ends.overlap(header) < 0) {
+            driver.onGap();
+        }
+        if (received > 0 && header.frameLength() > 0) {
+            ends.add(header, length);
             driver.waiters().onData(header.sessionId());
             driver.onReceived(header.streamId());
         }

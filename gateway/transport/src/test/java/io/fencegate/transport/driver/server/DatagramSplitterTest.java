@@ -14,7 +14,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Datagrams as the kernel joins them. */
 class DatagramSplitterTest {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
+    private final StreamEnds ends = new StreamEnds();
+    private final DatagramSplitter splitter = new DatagramSplitter(null, ends);
     private int length;
+
+    @Test
+    void newFramesAreSeparatedFromARepeatedOne() {
+        ends.add(data(0), 64);
+        data(64);
+        assertEquals(-64, ends.overlap(data(128)));
+        assertEquals(List.of(64, 128), parts());
+    }
 
     @Test
     void consecutiveFramesStayTogetherUpToTheirPadding() {
@@ -67,8 +77,8 @@ class DatagramSplitterTest {
 
     private List<Integer> parts() {
         final List<Integer> parts = new ArrayList<>();
-        for (int start = 0; start < length; start = DatagramSplitter.partEnd(buffer, start, length)) {
-            parts.add(DatagramSplitter.partEnd(buffer, start, length) - start);
+        for (int start = 0; start < length; start = splitter.partEnd(buffer, start, length)) {
+            parts.add(splitter.partEnd(buffer, start, length) - start);
         }
         return parts;
     }
