@@ -34,7 +34,7 @@ import org.slf4j.event.Level;
  */
 final class CheckInAgent {
     private static final Duration CALL_WAIT = Duration.ofSeconds(3);
-    private static final long TICK_MS = 250;
+    private static final long TICK_MS = SequencerRegistry.KEEP_ALIVE_MS;
     private static final long RETRY_MS_MAX = 2000;
     private static final long RETRY_AFTER_REFUSAL_MS = 30_000;
     private static final long WARN_AFTER_MS = 15_000;

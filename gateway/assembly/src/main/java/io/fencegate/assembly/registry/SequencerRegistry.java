@@ -19,6 +19,8 @@ import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.codecs.idle.WakeIdleStrategy;
+import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.login.LoginRefusal;
 import io.fencegate.core.registry.CheckIn;
@@ -42,6 +44,9 @@ import org.agrona.CloseHelper;
  * <p>One thread at a time.
  */
 public final class SequencerRegistry implements Registry, AutoCloseable {
+    /** The pause between two calls of {@link #keepAlive}. */
+    public static final long KEEP_ALIVE_MS = 250;
+
     /** The name whose lease gives a token floor if the sequencer has no check-ins. */
     static final String FLOOR_LEASE = "fencegate.restore";
 
@@ -61,6 +66,7 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
     private final Terminal terminal;
     private final String endpoints;
     private MediaDriver driver;
+    private Optional<LocalDriver> local = Optional.empty();
     private FencegateClient client;
     private ClientRegistry connected;
     private long polledNs;
@@ -132,13 +138,15 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
         new BoundSealCheck().require(endpoints);
     }
 
-    /** Keeps the session alive. Call it several times a second between requests. */
+    /** Keeps the session alive. Call it every {@link #KEEP_ALIVE_MS} between requests. */
     public void keepAlive() {
         if (holdsFixedPort || System.nanoTime() - polledNs > UNPOLLED_NS_MAX) {
             disconnect();
         }
         try {
             if (client != null) {
+                // These polls run the driver, so its own thread need not wake up for each heartbeat.
+                local.ifPresent(polled -> polled.expectPollsEvery(KEEP_ALIVE_MS));
                 client.poll();
                 polledNs = System.nanoTime();
             }
@@ -201,6 +209,7 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
         }
         if (driver == null) {
             driver = drivers.apply(configuration);
+            local = LocalDriver.find(driver.aeronDirectoryName());
         }
     }
 
@@ -217,6 +226,7 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
     }
 
     private void disconnect() {
+        local.ifPresent(polled -> polled.expectPollsEvery(WakeIdleStrategy.SLEEP_MAX_MS));
         CloseHelper.quietClose(client);
         client = null;
         holdsFixedPort = false;

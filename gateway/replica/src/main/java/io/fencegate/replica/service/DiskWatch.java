@@ -17,6 +17,8 @@ public final class DiskWatch implements Agent {
     private final File directory;
     private final DiskReserve reserve;
     private LongSupplier preallocatedLength = () -> 0;
+    private LongSupplier position = () -> 0;
+    private volatile long positionSeen;
     private volatile boolean isLow;
     private volatile long spareLength;
 
@@ -29,6 +31,12 @@ public final class DiskWatch implements Agent {
     /** Sets the journal that is on the disk. Call it before the agent starts. */
     void watch(final Journal journal) {
         preallocatedLength = journal::reserveLength;
+        position = journal::position;
+    }
+
+    /** Returns whether the journal has grown since the last check, or writes wait for space. */
+    boolean isNeeded() {
+        return isLow || position.getAsLong() != positionSeen;
     }
 
     /** The journal itself may use half of the reserve, for records that were accepted before the leader knew. */
@@ -53,6 +61,7 @@ public final class DiskWatch implements Agent {
 
     @Override
     public int doWork() {
+        positionSeen = position.getAsLong();
         final long free = directory.getUsableSpace();
         // The journal will preallocate what it has used of two segments, and the Raft log stores each chunk once more.
         final long committed = 2 * reserve.segmentLength() - preallocatedLength.getAsLong();

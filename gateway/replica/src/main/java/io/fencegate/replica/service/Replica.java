@@ -80,7 +80,7 @@ final class Replica implements AutoCloseable {
         agents.line().standBy();
         agents.startBackground(journal, memberJournal.toSync(), bounds);
         context.disk().watch(journal);
-        agents.runPeriodically(context.disk(), DiskWatch.INTERVAL_MS);
+        agents.runPeriodically(context.disk(), DiskWatch.INTERVAL_MS, context.disk()::isNeeded);
         agents.runPeriodically(context.limits(), LimitsFile.INTERVAL_MS);
         agents.listen();
     }

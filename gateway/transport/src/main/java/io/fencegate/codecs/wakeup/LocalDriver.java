@@ -61,7 +61,7 @@ public final class LocalDriver {
     private final AtomicLong repeatNs = new AtomicLong();
     private final AtomicInteger connections = new AtomicInteger();
     private final String aeronDirectory;
-    private final long standbyMs;
+    private volatile long standbyMs;
     private final DoorbellRinger gateway;
     private volatile Doorbell doorbell;
     private volatile DriverPoller poller;
@@ -251,6 +251,11 @@ public final class LocalDriver {
     boolean wasJustPolledByOther(final DriverAccess connection) {
         final DriverAccess last = idlePoller.get();
         return last != null && last != connection && System.nanoTime() - repeatNs.get() < 0;
+    }
+
+    /** Replaces the constructor's {@code pollerSleepMaxMs}, from the next sleep of the driver's thread on. */
+    public void expectPollsEvery(final long pollerSleepMaxMs) {
+        standbyMs = 2 * pollerSleepMaxMs;
     }
 
     /** Makes the driver's thread take over at once. Call it when you stop polling. */
