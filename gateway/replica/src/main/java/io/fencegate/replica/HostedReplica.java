@@ -35,7 +35,7 @@ import org.agrona.concurrent.IdleStrategy;
 /** One run of a member, from its launch until it is closed: the cluster node, and the service that it hosts. */
 final class HostedReplica implements HostedService, NodeSupervisor.Run {
     /** Half a term can await its commit, which limits the rate on a slow disk. A log that exists keeps its length. */
-    private static final int LOG_TERM_LENGTH = 4 << 20;
+    static final int LOG_TERM_LENGTH = 4 << 20;
 
     private final Doorbell doorbell = new Doorbell();
     private final MemberConfig config;

@@ -48,6 +48,9 @@ public final class SharedMemory {
     /** The space allowed for the log buffers of a few clients, or of a node's cluster traffic. */
     private static final long LOGS_LENGTH = 16 * MIB;
 
+    /** What a gateway member needs on top of that for its longer Raft log, and a replay of it. */
+    private static final long MEMBER_LOGS_LENGTH = 18 * MIB;
+
     /**
      * A file system below this size, such as a container's default of 64 MiB, is kept for the gateway and its clients.
      */
@@ -178,7 +181,7 @@ public final class SharedMemory {
                     BitUtil.findNextPositivePowerOfTwo(
                             Math.min(javaClients, UNSHARED_JAVA_CLIENTS_MAX) * JAVA_CLIENT_COUNTERS_LENGTH)));
         }
-        require(List.of(Path.of(context.aeronDirectoryName())), context);
+        require(List.of(Path.of(context.aeronDirectoryName())), driverLength(context));
         return context;
     }
 
@@ -240,11 +243,17 @@ public final class SharedMemory {
      */
     public static void require(final List<Path> aeronDirectories) {
         prepare(aeronDirectories.get(0).getParent());
-        require(aeronDirectories, new MediaDriver.Context());
+        require(aeronDirectories, driverLength(new MediaDriver.Context()));
     }
 
-    private static void require(final List<Path> aeronDirectories, final MediaDriver.Context context) {
-        final long needed = aeronDirectories.size() * driverLength(context);
+    /** Like {@link #require(List)}, for the drivers of gateway members. */
+    public static void requireForMembers(final List<Path> aeronDirectories) {
+        prepare(aeronDirectories.get(0).getParent());
+        require(aeronDirectories, driverLength(new MediaDriver.Context()) + MEMBER_LOGS_LENGTH);
+    }
+
+    private static void require(final List<Path> aeronDirectories, final long driverLength) {
+        final long needed = aeronDirectories.size() * driverLength;
         final Path base = aeronDirectories.get(0).getParent();
         try {
             Files.createDirectories(base);

@@ -137,7 +137,7 @@ public final class GatewayMembers {
         source.read();
         final Floor floor = checks.beforeStart(configuration, directory, ids, given);
         final SharedMemory memory = SharedMemory.of(configuration);
-        SharedMemory.require(
+        SharedMemory.requireForMembers(
                 ids.stream().map(id -> memory.gatewayMember(directory, id)).toList());
         final List<GatewayMember> members = new ArrayList<>();
         for (final int id : ids) {

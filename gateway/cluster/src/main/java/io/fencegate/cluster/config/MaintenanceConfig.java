@@ -85,4 +85,9 @@ public record MaintenanceConfig(
     public MaintenanceConfig withLogBudget(final long other) {
         return new MaintenanceConfig(snapshotLength, lagLengthMax, lagMs, stuckMs, silenceMs, other);
     }
+
+    /** Returns a copy in which a service may be this many bytes behind the commit position. */
+    public MaintenanceConfig withLagLengthMax(final long other) {
+        return new MaintenanceConfig(snapshotLength, other, lagMs, stuckMs, silenceMs, logBudget);
+    }
 }
