@@ -37,7 +37,7 @@ import org.agrona.concurrent.status.CountersReader;
  */
 public final class Confirmations implements LongConsumer {
     /** The stream, on each member's consensus endpoint. */
-    static final int STREAM_ID = 5202;
+    public static final int STREAM_ID = 5202;
 
     private static final long HEARTBEAT_MS = 100;
     private static final int FRAGMENT_LIMIT = 64;

@@ -14,8 +14,8 @@ public final class DriverPoller {
     /** Bounds the delay of flow control, loss reports and deferred messages while there are events. */
     public static final long WHOLE_CYCLE_INTERVAL_MS = 10;
 
-    /** The interval of Aeron's heartbeats. */
-    public static final long SLEEP_MAX_MS = 100;
+    /** Less than the interval of Aeron's status messages. */
+    public static final long SLEEP_MAX_MS = 150;
 
     /** Half of the smallest window, so that flow control runs before a sender has to wait for it. */
     private static final int BULK_LENGTH = 16 * 1024;

@@ -1,5 +1,6 @@
 package io.fencegate.cluster.aeron.idle;
 
+import io.fencegate.cluster.quorum.Confirmations;
 import java.util.concurrent.locks.LockSupport;
 import io.fencegate.codecs.idle.WakeSignal;
 import org.agrona.concurrent.IdleStrategy;
@@ -49,10 +50,10 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
     /** The consensus module handles new sessions at this interval. */
     private static final long SLOW_TICK_MS = 10;
 
-    /** For so long after a commit, the service's timers and the leader timeout are checked more often. */
-    private static final long ACTIVE_NS = TimeUnit.SECONDS.toNanos(2);
+    /** A leader checks the service's timers more often for so long after a commit, and a follower its timeout after this silence. */
+    private static final long ALERT_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
-    /** The longest sleep is this part of the leader timeout. */
+    /** A leader's longest sleep is this part of the leader timeout. */
     private static final int SLEEPS_PER_TIMEOUT = 10;
 
     /** A consensus module that keeps finding work sends and receives after so many duty cycles. */
@@ -73,6 +74,7 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
     // Used by the consensus thread only.
     private long commitPosition;
     private long committedNs = System.nanoTime();
+    private long heardNs = committedNs;
     private int busyCycles;
     private boolean hasWorked;
     private boolean wasRung;
@@ -219,12 +221,16 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
     }
 
     private long sleepMs() {
-        long sleepMs = System.nanoTime() - committedNs < ACTIVE_NS ? WakeIdleStrategy.SLEEP_MAX_MS : restMs;
+        final long nowNs = System.nanoTime();
+        // A follower outsleeps the leader's heartbeat interval, so that one wake-up serves the heartbeats of both.
+        long sleepMs = isLeader ? restMs : restMs + restMs / 2;
         if (hasIngress) {
             hasIngress = false;
             sleepMs = SLOW_TICK_MS;
+        } else if (isLeader ? nowNs - committedNs < ALERT_NS : nowNs - heardNs > ALERT_NS) {
+            sleepMs = Math.min(restMs, WakeIdleStrategy.SLEEP_MAX_MS);
         }
-        return Math.min(Math.min(sleepMs, restMs), poller.sleepMaxMs());
+        return Math.min(sleepMs, poller.sleepMaxMs());
     }
 
     /** A follower's archive records the log straight from the network. All that has arrived shares a sync. */
@@ -250,6 +256,9 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
             serviceSignal.wake();
         } else if (streamId == INGRESS_STREAM_ID) {
             hasIngress = true;
+        } else if (streamId == Confirmations.STREAM_ID && driver.isPollersThread() && isReceiving) {
+            // A follower gets these only from a leader, and not from a candidate.
+            heardNs = System.nanoTime();
         }
     }
 
