@@ -169,7 +169,18 @@ public final class TestDatabase implements AutoCloseable {
                 "-E",
                 "UTF8",
                 "-N");
-        server = launch(program.toString(), "-D", "data", "-F", "-h", "127.0.0.1", "-p", "" + port, "-k", "");
+        server = launch(
+                program.toString(),
+                "-D",
+                "data",
+                "-F",
+                "-h",
+                "127.0.0.1",
+                "-p",
+                "" + port,
+                "-k",
+                "",
+                "--max-prepared-transactions=4");
         final String address = "jdbc:postgresql://127.0.0.1:" + port;
         adminUrl = address + "/postgres?user=admin";
         awaitStart(server, adminUrl);

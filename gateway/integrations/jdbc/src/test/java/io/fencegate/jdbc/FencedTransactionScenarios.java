@@ -35,7 +35,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
-import javax.sql.XAConnection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +42,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.postgresql.xa.PGXADataSource;
 
 /** Fenced transactions on real servers. A stale holder has not noticed the end of its lease. */
 @Tag("system")
@@ -300,28 +298,51 @@ abstract class FencedTransactionScenarios {
     }
 
     @Test
-    void underJtaOnlyTheManagerEndsTheTransaction() throws Exception {
+    void behindAPoolerAnEarlierStatementCannotEndTheTransaction() throws Exception {
         assumeTrue(kind == TestDatabase.Kind.POSTGRESQL, "MariaDB's named locks always belong to the session");
-        final PGXADataSource source = new PGXADataSource();
-        source.setUrl(database.url());
-        final XAConnection pooled = source.getXAConnection();
-        try (Connection connection = pooled.getConnection();
+        try (Connection connection = DriverManager.getConnection(database.startPooler());
                 Statement earlier = connection.createStatement()) {
             connection.setAutoCommit(false);
             final TransactionFence fence =
-                    new TransactionFence(FenceTable.of(connection, false), acquire(oldGate, newCounter()));
+                    new TransactionFence(FenceTable.of(connection), acquire(oldGate, newCounter()));
             fence.enter();
             assertThrows(SQLException.class, () -> earlier.execute("SELECT 1; ROLLBACK"));
             earlier.addBatch("ROLLBACK");
             assertThrows(SQLException.class, earlier::executeBatch);
             assertThrows(SQLException.class, fence::prepareCommit);
-            // The manager's timeout.
+            // A pool's timeout.
             threads.submit(() -> earlier.execute("ROLLBACK")).get();
             fence.exit(false);
             assertEquals(1, execute(connection, "ROLLBACK", "SELECT 1"));
-        } finally {
-            pooled.close();
         }
+    }
+
+    @Test
+    void aPreparedTransactionIsReportedInsteadOfAwaited() throws Exception {
+        assumeTrue(kind == TestDatabase.Kind.POSTGRESQL, "MariaDB's named locks always belong to the session");
+        database.createSchema("doubt");
+        database.execute("CREATE TABLE doubt.orders (n int)");
+        database.createRole("preparer", "doubt", "orders");
+        final HeldLock old = acquire(oldGate, newCounter());
+        try (Connection connection = DriverManager.getConnection(database.url())) {
+            connection.setAutoCommit(false);
+            final TransactionFence fence = new TransactionFence(FenceTable.of(connection), old);
+            fence.enter();
+            fence.prepareCommit();
+            fence.beforeCompletion();
+            execute(connection, "SET LOCAL ROLE preparer", "PREPARE TRANSACTION 'doubt'");
+            fence.exit(true);
+        }
+        final HeldLock held = takeOver(old.name());
+        try {
+            // Only the role that has prepared it may finish it.
+            assertThrows(SQLException.class, () -> database.execute("COMMIT PREPARED 'doubt'"));
+            final SQLException refusal = assertThrows(SQLException.class, () -> increment(plain(SERIALIZABLE), held));
+            assertTrue(refusal.getMessage().contains("pg_prepared_xacts"), refusal::getMessage);
+        } finally {
+            database.execute("SET ROLE preparer", "ROLLBACK PREPARED 'doubt'", "RESET ROLE");
+        }
+        assertEquals(1, increment(plain(SERIALIZABLE), held));
     }
 
     @Test
@@ -369,11 +390,7 @@ abstract class FencedTransactionScenarios {
         database.createSchema("routed");
         final HeldLock held = acquire(oldGate, newCounter());
         increment(plain(SERIALIZABLE), held);
-        final DataSource tenant = TestDatabase.dataSource(() -> {
-            final Connection connection = DriverManager.getConnection(database.url());
-            execute(connection, database.sqlToSelectSchema("routed").replace("LOCAL ", ""));
-            return connection;
-        });
+        final DataSource tenant = selecting("routed");
         try (Connection joined = tenant.getConnection()) {
             joined.setAutoCommit(false);
             FenceTable.of(joined).createThrough(tenant);
@@ -405,10 +422,102 @@ abstract class FencedTransactionScenarios {
     }
 
     @Test
+    void aNewTableRefusesAStaleHolder() throws Exception {
+        final String url = database.createSchema("migrated");
+        final HeldLock old = acquire(oldGate, newCounter());
+        final HeldLock held = takeOver(old.name());
+        increment(plain(SERIALIZABLE), held);
+        migrate(url);
+
+        for (final DataSource tenant :
+                List.of(selecting("migrated"), TestDatabase.dataSource(() -> DriverManager.getConnection(url)))) {
+            assertThrows(LockLostException.class, () -> FencedTransactions.run(tenant, old, none -> {}));
+        }
+        // The default table may belong to another deployment, so its tokens do not count.
+        database.execute("UPDATE fencegate_fences SET token = token + 1 WHERE resource = '" + held.name() + "'");
+        FencedTransactions.run(selecting("migrated"), held, none -> {});
+        assertEquals(held.token(), database.execute("SELECT token FROM migrated.fencegate_fences"));
+    }
+
+    @Test
+    void aNewTableEndsATransactionThatIsAboutToCommitInTheOldOne() throws Exception {
+        final String url = database.createSchema("late");
+        assertMigrationEndsAPausedCommit(url, selecting("late"));
+        if (kind == TestDatabase.Kind.POSTGRESQL) {
+            final String first = database.createSchema("first_on_path");
+            assertMigrationEndsAPausedCommit(
+                    first, TestDatabase.dataSource(() -> DriverManager.getConnection(first + ",public")));
+        }
+    }
+
+    private void assertMigrationEndsAPausedCommit(final String url, final DataSource tenant) throws Exception {
+        final HeldLock old = acquire(oldGate, newCounter());
+        try (Connection joined = tenant.getConnection()) {
+            joined.setAutoCommit(false);
+            final TransactionFence fence = new TransactionFence(FenceTable.of(joined), old);
+            try {
+                fence.enter();
+                fence.prepareCommit();
+                migrate(url);
+                FencedTransactions.run(tenant, takeOver(old.name()), none -> {});
+                assertThrows(SQLException.class, joined::commit);
+            } finally {
+                fence.exit(false);
+            }
+        }
+    }
+
+    @Test
+    void aNewTableThatReplacesTheViewFailsRunningWork() throws Exception {
+        final String url = database.createSchema("replaced");
+        final HeldLock held = acquire(oldGate, newCounter());
+        final SQLException refusal = assertThrows(
+                SQLException.class,
+                () -> FencedTransactions.run(selecting("replaced"), held, connection -> {
+                    database.execute("DROP VIEW replaced.fencegate_fences");
+                    migrate(url);
+                }));
+        assertTrue(refusal.getMessage().contains("if that table is new"), refusal::getMessage);
+    }
+
+    @Test
+    void aNewTableDoesNotWaitForItsOwnThread() throws Exception {
+        migrate(database.createSchema("nested"));
+        final HeldLock held = acquire(oldGate, newCounter());
+        final DataSource otherUrl =
+                TestDatabase.dataSource(() -> DriverManager.getConnection(database.url() + "&connectTimeout=20000"));
+        FencedTransactions.run(otherUrl, held, outer -> FencedTransactions.run(selecting("nested"), held, none -> {}));
+        assertEquals(held.token(), database.execute("SELECT token FROM nested.fencegate_fences"));
+    }
+
+    @Test
+    void aJoinedFirstUseDoesNotBlockItsThreadInTheShadowedTable() throws Exception {
+        migrate(database.createSchema("enclosing"));
+        final HeldLock held = acquire(oldGate, newCounter());
+        final DataSource otherUrl =
+                TestDatabase.dataSource(() -> DriverManager.getConnection(database.url() + "&connectTimeout=20000"));
+        try (Connection joined = selecting("enclosing").getConnection()) {
+            joined.setAutoCommit(false);
+            final TransactionFence fence = new TransactionFence(FenceTable.of(joined), held);
+            try {
+                fence.enter();
+                if (kind == TestDatabase.Kind.POSTGRESQL) {
+                    assertEquals(1, increment(otherUrl, held));
+                } else {
+                    assertThrows(IllegalStateException.class, () -> increment(otherUrl, held));
+                }
+            } finally {
+                fence.exit(false);
+            }
+        }
+    }
+
+    @Test
     void workThatSelectsASchemaWithFencesOfItsOwnIsRefused() throws Exception {
         final String url = database.createSchema("south");
         database.execute("CREATE TABLE south.orders (n int)");
         final HeldLock old = acquire(oldGate, newCounter());
+        increment(plain(SERIALIZABLE), old);
         FencedTransactions.run(
                 TestDatabase.dataSource(() -> DriverManager.getConnection(url)), takeOver(old.name()), none -> {});
 
@@ -502,6 +611,21 @@ abstract class FencedTransactionScenarios {
             assertThrows(SQLException.class, () -> increment(pool, held));
         }
         assertEquals(3, database.execute("SELECT n FROM " + name));
+    }
+
+    /** Creates an empty table of fences in the URL's schema, as a tenant's migration might. */
+    private static void migrate(final String url) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url)) {
+            FenceTable.of(connection).create();
+        }
+    }
+
+    private DataSource selecting(final String schema) {
+        return TestDatabase.dataSource(() -> {
+            final Connection connection = DriverManager.getConnection(database.url());
+            execute(connection, database.sqlToSelectSchema(schema).replace("LOCAL ", ""));
+            return connection;
+        });
     }
 
     private String newCounter() throws SQLException {

@@ -32,14 +32,9 @@ public abstract class FenceTable {
     }
 
     public static FenceTable of(final Connection connection) throws SQLException {
-        return of(connection, true);
-    }
-
-    /** {@code outlastsTransaction} is false if the connection returns to its pool with the commit, as under JTA. */
-    public static FenceTable of(final Connection connection, final boolean outlastsTransaction) throws SQLException {
         final String product = connection.getMetaData().getDatabaseProductName();
         if ("PostgreSQL".equals(product)) {
-            return new PostgresTable(connection, outlastsTransaction);
+            return new PostgresTable(connection);
         }
         // MySQL's driver reports every server as MySQL.
         if ("MariaDB".equals(product)
@@ -85,6 +80,21 @@ public abstract class FenceTable {
     /** Runs after the transaction has ended, and leaves none open. */
     abstract void unlockAll() throws SQLException;
 
+    /** Runs statements, and then frees their locks if the database can do that inside a transaction. */
+    <T> T withTemporaryLocks(final Sql.Call<T> statements) throws SQLException {
+        return statements.call();
+    }
+
+    /** Returns whether this connection's fence holds named locks of a table. */
+    boolean hasLocksIn(final Object space) {
+        return locator.location() != null && lockSpace().equals(space);
+    }
+
+    /** Returns whether a named lock belongs to a prepared transaction, which has no session to terminate. */
+    boolean isOwnerPrepared(final long key) throws SQLException {
+        return false;
+    }
+
     /** Terminates the session that has a named lock, if one has. */
     abstract void terminateOwner(long key) throws SQLException;
 
@@ -94,6 +104,11 @@ public abstract class FenceTable {
      * @throws SQLException a serialization failure, if the transaction's snapshot lacks a fenced transaction
      */
     abstract long lockRow(String resource) throws SQLException;
+
+    /** Throws a serialization failure if the transaction's snapshot lacks a fenced transaction. */
+    void checkSnapshot(final String resource) throws SQLException {
+        lockRow(resource);
+    }
 
     /** Throws a serialization failure if the locked row's nonce cannot show whether the snapshot is too old. */
     abstract void checkLastWorkFinished(String resource) throws SQLException;

@@ -18,14 +18,17 @@ final class MariaDbTable extends FenceTable {
     private static final String IS_OWNER = "SELECT IS_USED_LOCK(" + KEY + ") = CONNECTION_ID()";
     private static final String MISSING_TABLE = "42S02";
     private static final int NO_SUCH_THREAD = 1094;
+    private static final int ACCESS_DENIED = 1142;
     private static final Pattern RELEASE_ALL = Pattern.compile("(?i)\\bRELEASE_ALL_LOCKS\\s*\\(");
 
     /** One statement that cannot commit unless auto-commit is on. Functions and triggers never can. */
     private static final Pattern PLAIN = Pattern.compile("(?is)(?>[\\s(]|/\\*(?!M?!).*?\\*/)*+"
             + "(?:SELECT|INSERT|UPDATE|DELETE|REPLACE|WITH|SHOW|GET|SET\\s+@\\w+)\\b[^;]*+;?\\s*");
 
-    private final Deque<Long> keysLocked = new ArrayDeque<>();
+    private final Deque<LockName> keysLocked = new ArrayDeque<>();
     private long nonceFound;
+
+    private record LockName(Object space, long key) {}
 
     MariaDbTable(final Connection connection) {
         super(new MariaDbLocator(connection), MISSING_TABLE);
@@ -47,7 +50,7 @@ final class MariaDbTable extends FenceTable {
         if (keysLocked.isEmpty() || PLAIN.matcher(sql).matches() && !connection.getAutoCommit()) {
             return;
         }
-        if (number(IS_OWNER, lockSpace(), keysLocked.peek()) == 0) {
+        if (number(IS_OWNER, keysLocked.peek().space(), keysLocked.peek().key()) == 0) {
             throw new SQLException("The work of a fenced transaction has freed the session's named locks, so it must"
                     + " not commit. Use RELEASE_LOCK for its own locks, instead of RELEASE_ALL_LOCKS.");
         }
@@ -64,7 +67,7 @@ final class MariaDbTable extends FenceTable {
     boolean tryLock(final long key) throws SQLException {
         final boolean isLocked = number("SELECT GET_LOCK(" + KEY + ", 0)", lockSpace(), key) != 0;
         if (isLocked) {
-            keysLocked.push(key);
+            keysLocked.push(new LockName(lockSpace(), key));
         }
         return isLocked;
     }
@@ -78,7 +81,8 @@ final class MariaDbTable extends FenceTable {
     @Override
     void unlockAll() throws SQLException {
         while (!keysLocked.isEmpty()) {
-            number("SELECT RELEASE_LOCK(" + KEY + ")", lockSpace(), keysLocked.pop());
+            final LockName lock = keysLocked.pop();
+            number("SELECT RELEASE_LOCK(" + KEY + ")", lock.space(), lock.key());
         }
     }
 
@@ -109,6 +113,23 @@ final class MariaDbTable extends FenceTable {
                     SERIALIZATION_FAILURE);
         }
         return token(resource);
+    }
+
+    @Override
+    boolean hasLocksIn(final Object space) {
+        return keysLocked.stream().anyMatch(lock -> lock.space().equals(space));
+    }
+
+    /** A table that the login may not change is another application's. */
+    @Override
+    void checkSnapshot(final String resource) throws SQLException {
+        try {
+            super.checkSnapshot(resource);
+        } catch (final SQLException failure) {
+            if (failure.getErrorCode() != ACCESS_DENIED) {
+                throw failure;
+            }
+        }
     }
 
     /** At the other isolation levels, no read uses an earlier snapshot. */

@@ -15,6 +15,10 @@ final class PostgresLocator extends TableLocator {
             + " FROM (%s) AS found (id), pg_identify_object('pg_class'::regclass, id, 0) WHERE id IS NOT NULL";
 
     private static final String ON_PATH = DESCRIBE.formatted("SELECT to_regclass('fencegate_fences')::oid");
+    private static final String NEXT_ON_PATH = DESCRIBE.formatted("SELECT candidate::oid"
+            + " FROM unnest(current_schemas(false)) WITH ORDINALITY AS path (entry, rank),"
+            + " to_regclass(quote_ident(entry) || '.fencegate_fences') AS candidate"
+            + " WHERE candidate IS NOT NULL ORDER BY rank OFFSET 1 LIMIT 1");
     private static final String BEHIND_VIEW = DESCRIBE.formatted("SELECT refobjid FROM pg_rewrite JOIN pg_depend"
             + " ON classid = 'pg_rewrite'::regclass AND objid = pg_rewrite.oid AND refclassid = 'pg_class'::regclass"
             + " WHERE ev_class = ?::oid AND refobjid <> ev_class LIMIT 1");
@@ -72,6 +76,12 @@ final class PostgresLocator extends TableLocator {
     }
 
     @Override
+    Location findShadowed() throws SQLException {
+        final Relation next = resolveView(describe(NEXT_ON_PATH));
+        return next == null || !next.isOpenToLogin() ? super.findShadowed() : locationOf(next);
+    }
+
+    @Override
     long sessionId() throws SQLException {
         return Sql.number(connection, "SELECT pg_backend_pid()");
     }
@@ -95,7 +105,10 @@ final class PostgresLocator extends TableLocator {
     }
 
     private Relation onPath() throws SQLException {
-        final Relation found = describe(ON_PATH);
+        return resolveView(describe(ON_PATH));
+    }
+
+    private Relation resolveView(final Relation found) throws SQLException {
         final Relation target = found != null && found.isView() ? describe(BEHIND_VIEW, found.oid()) : null;
         return target == null ? found : target;
     }

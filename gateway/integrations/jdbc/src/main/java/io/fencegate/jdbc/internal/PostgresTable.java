@@ -2,10 +2,11 @@ package io.fencegate.jdbc.internal;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 
 /**
  * PostgreSQL. Its advisory locks end with the transaction, unless they are taken for the session too. That is left out
- * behind a pooler, which may give the session to another client before the lock is freed, and under JTA. A
+ * behind a pooler, which may give the session to another client before the lock is freed. A
  * {@link PostgresDriverGuard} then keeps the work from ending the transaction.
  */
 final class PostgresTable extends FenceTable {
@@ -18,10 +19,11 @@ final class PostgresTable extends FenceTable {
 
     private static final String IS_COMMIT_BLOCKED =
             "(SELECT count(*) FROM pg_cursors WHERE name = 'fencegate_unfinished')";
+    private static final String FROM_OWNER = " FROM pg_locks WHERE locktype = 'advisory' AND granted"
+            + " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
+            + " AND objsubid = 1 AND ((classid::bigint << 32) | objid::bigint) = ?";
     private static final String MISSING_TABLE = "42P01";
     private static final String IN_FAILED_TRANSACTION = "25P02";
-
-    private final boolean outlastsTransaction;
 
     /** The session's lock, or null. */
     private Long keyKept;
@@ -30,9 +32,8 @@ final class PostgresTable extends FenceTable {
 
     private record Found(long nonce, boolean isCommitBlocked) {}
 
-    PostgresTable(final Connection connection, final boolean outlastsTransaction) {
+    PostgresTable(final Connection connection) {
         super(new PostgresLocator(connection), MISSING_TABLE);
-        this.outlastsTransaction = outlastsTransaction;
     }
 
     @Override
@@ -66,7 +67,7 @@ final class PostgresTable extends FenceTable {
     void keepLock(final long key) throws SQLException {
         final String lockIfDirect =
                 "SELECT 1, pg_advisory_lock(?) WHERE pg_backend_pid() = coalesce(?::int, pg_backend_pid())";
-        if (outlastsTransaction && number(lockIfDirect, advisoryKey(key), processIdAtLogin()) != 0) {
+        if (number(lockIfDirect, advisoryKey(key), processIdAtLogin()) != 0) {
             keyKept = advisoryKey(key);
         } else {
             driverGuard = PostgresDriverGuard.acquire(connection);
@@ -126,12 +127,22 @@ final class PostgresTable extends FenceTable {
     }
 
     @Override
+    <T> T withTemporaryLocks(final Sql.Call<T> statements) throws SQLException {
+        final Savepoint unlocked = connection.setSavepoint();
+        final T result = statements.call();
+        connection.rollback(unlocked);
+        connection.releaseSavepoint(unlocked);
+        return result;
+    }
+
+    @Override
+    boolean isOwnerPrepared(final long key) throws SQLException {
+        return number("SELECT (pid IS NULL)::int" + FROM_OWNER, advisoryKey(key)) != 0;
+    }
+
+    @Override
     void terminateOwner(final long key) throws SQLException {
-        number(
-                "SELECT pg_terminate_backend(pid)::int FROM pg_locks WHERE locktype = 'advisory' AND granted"
-                        + " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
-                        + " AND objsubid = 1 AND ((classid::bigint << 32) | objid::bigint) = ?",
-                advisoryKey(key));
+        number("SELECT pg_terminate_backend(pid)::int" + FROM_OWNER, advisoryKey(key));
     }
 
     @Override

@@ -13,7 +13,6 @@ abstract class TableLocator {
     /** The application's settings, as last read. */
     Scope scope;
 
-    private Scope scopeWhenLocated;
     private Location location;
 
     /** Whether the selected schema had neither a table nor a view, so that anyone may create a second table there. */
@@ -50,6 +49,12 @@ abstract class TableLocator {
     /** Returns the table that a new session of this login would use, or null. */
     abstract Location findDefault() throws SQLException;
 
+    /** Returns the table that this scope would use if the located one did not exist, or null. */
+    Location findShadowed() throws SQLException {
+        final Location shared = findDefault();
+        return shared == null || shared.lockSpace().equals(location.lockSpace()) ? null : shared;
+    }
+
     abstract long sessionId() throws SQLException;
 
     /** Gives the selected schema a view {@code fencegate_fences} of a table. */
@@ -70,7 +75,6 @@ abstract class TableLocator {
     final boolean locate() throws SQLException {
         if (location == null) {
             refreshScope();
-            scopeWhenLocated = scope;
             final Location selected = findSelected();
             isFallback = selected == null;
             location = isFallback ? findDefault() : selected;
@@ -84,7 +88,6 @@ abstract class TableLocator {
      */
     final void createIfMissing(final String definition) throws SQLException {
         refreshScope();
-        scopeWhenLocated = scope;
         location = findSelected();
         if (location == null) {
             final Location shared = findDefault();
@@ -103,10 +106,8 @@ abstract class TableLocator {
 
     /** Throws if a holder that began in the current scope would use another table, and so not be fenced by this one. */
     final void checkSameTable() throws SQLException {
-        if (isFallback) {
-            refreshCatalog();
-        }
-        final Location other = scope.equals(scopeWhenLocated) && !isFallback ? null : find();
+        refreshCatalog();
+        final Location other = find();
         if (other != null && !other.lockSpace().equals(location.lockSpace())) {
             throw new SQLException("The transaction is fenced in " + location.name() + ", but has selected a schema"
                     + " whose fences are in " + other.name() + ". Select the schema before the fence begins, or retry"
@@ -117,6 +118,17 @@ abstract class TableLocator {
     /** Runs statements on the located table, in the role that has the rights for it. */
     final <T> T withRights(final Sql.Call<T> statements) throws SQLException {
         return withRole(location.role(), statements);
+    }
+
+    /** Runs statements on another table than the located one, in the role that has the rights for it. */
+    final <T> T at(final Location other, final Sql.Call<T> statements) throws SQLException {
+        final Location located = location;
+        location = other;
+        try {
+            return withRights(statements);
+        } finally {
+            location = located;
+        }
     }
 
     final <T> T withRole(final String role, final Sql.Call<T> statements) throws SQLException {

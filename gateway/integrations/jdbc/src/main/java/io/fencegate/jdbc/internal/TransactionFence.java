@@ -80,20 +80,49 @@ public final class TransactionFence {
      */
     public boolean enter() throws SQLException {
         if (OPEN.putIfAbsent(entrant, this) != null) {
-            throw new IllegalStateException(
-                    "This thread is already in another transaction under the lock: resource=" + name);
+            throw nestedTransaction();
         }
         table.require(null);
-        return table.locator.withRights(() -> {
+        final long tokenStored = table.locator.withRights(() -> {
             lockNames();
-            final long tokenStored = table.lockRow(name);
-            refuseIfStale(held, tokenStored);
-            state = State.ACCEPTED;
+            return table.lockRow(name);
+        });
+        refuseIfStale(held, tokenStored);
+        if (tokenStored == 0) {
+            checkFirstUse();
+        }
+        state = State.ACCEPTED;
+        return table.locator.withRights(() -> {
             table.checkLastWorkFinished(name);
             table.keepLock(keyOf(name));
             updateRow();
             return tokenStored < token;
         });
+    }
+
+    /**
+     * A table without a token may be new, and other holders may have used the one that it shadows. The tokens there may
+     * be another deployment's, so the sequencer decides whether this holder is stale. A transaction that is open there
+     * has to end first, and one that begins later finds the new table before its commit.
+     */
+    private void checkFirstUse() throws SQLException {
+        confirmLease();
+        final TableLocator.Location shadowed = table.locator.findShadowed();
+        if (shadowed != null && !isAlreadyFencedIn(shadowed)) {
+            table.withTemporaryLocks(() -> table.locator.at(shadowed, () -> {
+                lockNames();
+                table.checkSnapshot(name);
+                return null;
+            }));
+        }
+    }
+
+    /** This thread may have reached that table through another URL, and must not wait for itself. */
+    private boolean isAlreadyFencedIn(final TableLocator.Location location) {
+        return OPEN.values().stream()
+                .filter(other -> other != this && other.entrant.thread() == entrant.thread())
+                .filter(other -> other.name.equals(name) && other.token == token)
+                .anyMatch(other -> other.table.hasLocksIn(location.lockSpace()));
     }
 
     /** Follows a rollback to a savepoint from before {@link #enter}. If a newer holder has begun, the commit fails. */
@@ -262,15 +291,37 @@ public final class TransactionFence {
             if (!lease.isHeld()) {
                 refuseIfStale(held, 0);
             }
-            if (mayTerminate && System.nanoTime() - patientUntilNs >= 0) {
-                // The owner may be a successor whose token is not committed yet. A pause can outdate the first check.
-                confirmLease();
-                table.terminateOwner(key);
-                confirmLease();
+            if (System.nanoTime() - patientUntilNs >= 0) {
+                refuseIfOwnerIsPrepared(key);
+                if (mayTerminate) {
+                    terminateOwner(key);
+                } else if (isAlreadyFencedIn(table.locator.location())) {
+                    throw nestedTransaction();
+                }
                 patientUntilNs = System.nanoTime() + PATIENCE_NS;
             }
             pause(pauseMs);
         }
+    }
+
+    /** Only its coordinator may end it, which may never happen. */
+    private void refuseIfOwnerIsPrepared(final long key) throws SQLException {
+        if (table.isOwnerPrepared(key)) {
+            throw new SQLException("A prepared transaction holds the fence: resource=" + name
+                    + ". Find it in pg_prepared_xacts, and retry when its transaction manager has resolved it.");
+        }
+    }
+
+    /** The owner may be a successor whose token is not committed yet. A pause can outdate the first check. */
+    private void terminateOwner(final long key) throws SQLException {
+        confirmLease();
+        table.terminateOwner(key);
+        confirmLease();
+    }
+
+    private IllegalStateException nestedTransaction() {
+        return new IllegalStateException(
+                "This thread is already in another transaction under the lock: resource=" + name);
     }
 
     private void confirmLease() {
