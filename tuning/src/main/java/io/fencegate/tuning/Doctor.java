@@ -14,22 +14,27 @@ public final class Doctor {
 
     /** Like the other form, for a machine that runs the given number of pinned event loops. */
     public static List<Finding> run(final Profile profile, final int eventLoops, final Path journalDirectory) {
-        return run(new LinuxHost(), profile, eventLoops, journalDirectory);
+        return run(new LinuxHost(), profile, eventLoops, false, journalDirectory);
+    }
+
+    /** Like {@link #run(Profile, int, Path)}, for the event loops of a replicated gateway's members. */
+    public static List<Finding> runForMembers(final Profile profile, final int members, final Path journalDirectory) {
+        return run(new LinuxHost(), profile, members, true, journalDirectory);
     }
 
     /** Checks a host, and returns the findings in a fixed order. The journal directory need not exist yet. */
     static List<Finding> run(final HostInfo host, final Profile profile, final Path journalDirectory) {
-        return run(host, profile, 1, journalDirectory);
+        return run(host, profile, 1, false, journalDirectory);
     }
 
-    private static List<Finding> run(
-            final HostInfo host, final Profile profile, final int eventLoops, final Path journalDirectory) {
+    static List<Finding> run(
+            final HostInfo host, final Profile profile, final int eventLoops, final boolean areMembers, final Path journalDirectory) {
         final ProcessorChecks processor = new ProcessorChecks(host, profile);
         final MemoryChecks memory = new MemoryChecks(host, profile);
         final VolumeChecks volume = new VolumeChecks(host, profile);
         return List.of(
                 new JvmCheck(host).jvm(),
-                processor.cores(eventLoops),
+                processor.cores(eventLoops, areMembers),
                 processor.governor(),
                 processor.clockSource(),
                 memory.hugePages(),

@@ -35,8 +35,12 @@ final class ProcessorChecks {
     }
 
     Finding cores(final int eventLoops) {
+        return cores(eventLoops, false);
+    }
+
+    Finding cores(final int eventLoops, final boolean areMembers) {
         if ("pinned".equals(settings.get("threads.mode"))) {
-            return plannedCores(eventLoops);
+            return plannedCores(eventLoops, areMembers);
         }
         final int spinning = spinningThreads();
         final Set<Integer> pinned = CpuList.parse(settings.getOrDefault("threads.cores", ""));
@@ -74,20 +78,21 @@ final class ProcessorChecks {
                 fix);
     }
 
-    private Finding plannedCores(final int eventLoops) {
+    private Finding plannedCores(final int eventLoops, final boolean areMembers) {
         final String why = "the event loop needs a core to itself; whatever else runs there delays every request";
         try {
             final CorePlan plan = CorePlan.of(
                     host::text, eventLoops, List.copyOf(CpuList.parse(settings.getOrDefault("threads.cores", ""))));
+            final List<String> warnings = areMembers ? plan.memberWarnings() : plan.warnings();
             return Finding.of(
                     "cores",
-                    plan.warnings().isEmpty() ? Health.OK : Health.WARN,
+                    warnings.isEmpty() ? Health.OK : Health.WARN,
                     "eventLoop=" + CpuList.join(plan.eventLoopIds()) + " others=" + CpuList.format(plan.others())
                             + " isolated=" + plan.isIsolated(),
-                    why,
+                    warnings.isEmpty() ? why : String.join("; ", warnings),
                     "fencegate plan");
         } catch (final IllegalArgumentException unusable) {
-            return Finding.of("cores", Health.FAIL, unusable.getMessage(), why, "fencegate up --profile laptop");
+            return Finding.of("cores", Health.FAIL, unusable.getMessage(), why, areMembers ? "use --profile laptop" : "fencegate up --profile laptop");
         }
     }
 

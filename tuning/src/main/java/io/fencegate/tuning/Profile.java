@@ -1,5 +1,6 @@
 package io.fencegate.tuning;
 
+import java.util.stream.Stream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,23 @@ public record Profile(String name, List<ProfileSetting> settings, List<String> j
         final Map<String, String> values = new LinkedHashMap<>();
         settings.forEach(setting -> values.put(setting.key(), setting.value()));
         return values;
+    }
+
+    /**
+     * Returns this profile as it applies to a member of a replicated gateway. A member has its own media driver and no
+     * dedicated threads, so {@code server} takes the threads and buffers of {@code pinned}.
+     */
+    public Profile forMember() {
+        if (!"dedicated".equals(values().get("threads.mode"))) {
+            return this;
+        }
+        final Stream<ProfileSetting> layout = named("pinned").settings.stream().filter(Profile::isLayout);
+        final Stream<ProfileSetting> rest = settings.stream().filter(setting -> !isLayout(setting));
+        return new Profile(name, Stream.concat(layout, rest).toList(), jvmArguments);
+    }
+
+    private static boolean isLayout(final ProfileSetting setting) {
+        return Stream.of("threads.", "driver.", AERON_PREFIX).anyMatch(setting.key()::startsWith);
     }
 
     /** Returns a copy with the values that are in effect, which {@code effective} looks up by key. */

@@ -1,5 +1,6 @@
 package io.fencegate.tuning;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static io.fencegate.tuning.MadeUpHost.JOURNAL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -37,6 +38,23 @@ class DoctorTest {
         assertEquals(Health.FAIL, server.health());
         assertTrue(server.found().startsWith("cores=2 spinning=4"), server::found);
         assertTrue(server.fix().contains("laptop"), server::fix);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1, WARN, 0", "4, 3, OK, 0-2", "4, '', WARN, 0-2", "8, 7, OK, 0-6", "8, '', WARN, 0-6"})
+    void aClusterHostNeedsOneIsolatedCoreAndSeveralOthers(
+            final int cpus, final String isolated, final Health health, final String others) {
+        host.processors(cpus).text("/sys/devices/system/cpu/isolated", isolated);
+
+        for (final String profile : List.of("pinned", "server")) {
+            final List<Finding> findings = Doctor.run(host, Profile.named(profile).forMember(), 1, true, JOURNAL);
+
+            for (final Finding finding : findings) {
+                assertEquals(finding.check().equals("cores") ? health : Health.OK, finding.health(), finding::toString);
+            }
+            final String layout = "eventLoop=" + (cpus - 1) + " others=" + others + " ";
+            assertTrue(findings.get(1).found().startsWith(layout), findings::toString);
+        }
     }
 
     @Test

@@ -43,7 +43,7 @@ class CoreCommandsTest {
 
         assertEquals(
                 InProcess.run("plan").out().replace("edit fencegate-gateway", "edit fencegate-gateway-member@"),
-                member.out(),
+                member.out().replaceFirst("Warning: +one core is left for consensus.*\n", ""),
                 member.err());
     }
 

@@ -1,5 +1,7 @@
 package io.fencegate.app;
 
+import java.util.Properties;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,6 +40,20 @@ class ServerSettingsTest {
                 "metrics.listen=127.0.0.2:14001 ")) {
             assertTrue(out.contains("\n" + line), line);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"server --node 1 --members ", "gateway --node 1 --set cluster.members=", "plan --members ", "doctor --members "})
+    void theProfileServerPinsAMember(final String command) {
+        // A command leaves its profile's Aeron settings in the system properties.
+        final Properties before = (Properties) System.getProperties().clone();
+        final String out = run(command + MEMBERS + " --profile server --print-config").out();
+        System.setProperties(before);
+
+        for (final String line : List.of("threads.mode=pinned ", "threads.cores= ", "driver.cores= ", "journal.segment.length=256m ")) {
+            assertTrue(out.contains("\n" + line), line);
+        }
+        assertTrue(out.lines().noneMatch(line -> line.matches("aeron.sender.idle.strategy=.*# profile.*")), out);
     }
 
     @ParameterizedTest

@@ -1,5 +1,10 @@
 package io.fencegate.app;
 
+import io.fencegate.tuning.cpu.Topology;
+import io.fencegate.tuning.cpu.CpuList;
+import io.fencegate.tuning.LinuxHost;
+import java.util.stream.Stream;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -128,6 +133,34 @@ class ServerTest {
                         .out()
                         .lines()
                         .toList());
+    }
+
+    @Test
+    void aPinnedHostKeepsACoreForItsEventLoop() throws Exception {
+        assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "needs two cores");
+        final int core = Topology.read(new LinuxHost()::text).ids().last();
+        assertEquals(0, run("server create --node 0 --dir " + dataOf(0)).exitCode());
+        final Spawned pinned = start(
+                "server --profile server --set journal.segment.length=32m --set threads.cores=" + core
+                        + " --listen 127.0.0.1:" + proxyPort, 0);
+        awaitReady(List.of(pinned, start("server", 1), start("server", 2)));
+        pinned.awaitErr("affinities verified: eventLoopCore=" + core);
+
+        // Every majority now includes the pinned host.
+        processes.get(2).close();
+        append("first", 0);
+        assertTrue(listAtProxy().startsWith("-NOAUTH"));
+
+        assertEquals(List.of("gw-0-service"), threadsOn(core, pinned.pid()));
+    }
+
+    private static List<String> threadsOn(final int core, final long pid) throws IOException {
+        final LinuxHost host = new LinuxHost();
+        try (Stream<Path> tasks = Files.list(Path.of("/proc/" + pid + "/task"))) {
+            return tasks.filter(task -> host.text(task + "/status").flatMap(CpuList::allowedIn).filter(cpus -> cpus.contains(core)).isPresent())
+                    .flatMap(task -> host.text(task + "/comm").stream())
+                    .toList();
+        }
     }
 
     private void assertKeyIsAddedOnlyOnceTheHostsHaveIt() throws IOException {

@@ -118,6 +118,16 @@ public record CorePlan(Topology topology, List<Cpu> eventLoops, SortedSet<Intege
         return warnings;
     }
 
+    /** Like {@link #warnings()}, for event loops of Raft members, whose every write also needs other threads. */
+    public List<String> memberWarnings() {
+        final List<String> warnings = new ArrayList<>(warnings());
+        if (others.size() == 1) {
+            warnings.add("one core is left for consensus, syncs and clients, which a replicated write waits for;"
+                    + " use 4 cores or more, or the profile laptop");
+        }
+        return warnings;
+    }
+
     private static Optional<Cpu> best(final Topology topology, final List<Cpu> taken) {
         return topology.usable().stream()
                 .filter(cpu -> !taken.contains(cpu))

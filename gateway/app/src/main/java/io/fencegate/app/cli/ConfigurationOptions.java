@@ -1,5 +1,8 @@
 package io.fencegate.app.cli;
 
+import io.fencegate.tuning.Profile;
+import java.util.stream.Stream;
+import java.util.HashMap;
 import io.fencegate.assembly.config.AeronSettings;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
@@ -59,6 +62,14 @@ public final class ConfigurationOptions {
     @Option(names = "--print-config", description = "Print every setting with its value and origin, then exit.")
     private boolean printOnly;
 
+    private boolean mayRunMember;
+
+    /** From now on, uses the profile's form for members if the settings list any. Returns this. */
+    public ConfigurationOptions allowMembers() {
+        mayRunMember = true;
+        return this;
+    }
+
     /** Returns whether {@code --print-config} was given. */
     public boolean printOnly() {
         return printOnly;
@@ -98,6 +109,10 @@ public final class ConfigurationOptions {
         sources.add(Source.systemProperties(System.getProperties()));
         sources.add(Source.texts("--set", settings));
         sources.add(new Source("flag", flags));
+        if (mayRunMember && listsMembers(sources)) {
+            final Profile forMember = Profile.named(profileName(terminal)).forMember();
+            sources.set(0, new Source(sources.get(0).origin(), forMember.values()));
+        }
         NativeDirectory.choose(terminal.environment(), directory(terminal));
         final Configuration configuration = validate(sources, endpoints);
         for (final Setting<?> setting : configuration.settings()) {
@@ -155,6 +170,14 @@ public final class ConfigurationOptions {
             Security.setProperty("networkaddress.cache.ttl", NAME_CACHE_SECONDS);
             Security.setProperty("networkaddress.cache.negative.ttl", NAME_CACHE_SECONDS);
         }
+    }
+
+    /** Aeron's settings must be applied before a configuration can be built, so this reads the sources. */
+    private static boolean listsMembers(final List<Source> sources) {
+        final Map<String, String> values = new HashMap<>();
+        sources.forEach(source -> values.putAll(source.values()));
+        return Stream.of(Settings.CLUSTER_MEMBERS, Settings.GATEWAY_MEMBERS)
+                .anyMatch(setting -> !values.getOrDefault(setting.name(), "").isBlank());
     }
 
     private static Configuration validate(final List<Source> sources, final List<Source> endpoints) {

@@ -74,7 +74,7 @@ public final class JitterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return options.run(terminal, output.json(), Map.of(), this::execute);
+        return options.allowMembers().run(terminal, output.json(), Map.of(), this::execute);
     }
 
     private int execute(final Configuration configuration) {

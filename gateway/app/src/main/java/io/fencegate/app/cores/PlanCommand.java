@@ -1,5 +1,8 @@
 package io.fencegate.app.cores;
 
+import io.fencegate.assembly.config.ClusterSettings;
+import io.fencegate.assembly.config.ThreadsMode;
+import java.util.HashMap;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.assembly.config.Configuration;
@@ -50,77 +53,31 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(names = "--gateways", paramLabel = "N", description = "Plan for fencegate up --gateways N.")
     private String gateways;
 
+    @Option(names = "--members", paramLabel = "HOSTS", description = "Plan for fencegate server --members HOSTS.")
+    private String members;
+
     public PlanCommand(final Terminal terminal) {
         this.terminal = terminal;
     }
 
     @Override
     public Integer call() {
-        final Map<String, String> flags = gateways == null ? Map.of() : Map.of(Settings.GATEWAY_NODES.name(), gateways);
-        return options.run(terminal, output.json(), flags, this::execute);
+        final Map<String, String> flags = new HashMap<>();
+        if (gateways != null) {
+            flags.put(Settings.GATEWAY_NODES.name(), gateways);
+        }
+        if (members != null) {
+            flags.put(Settings.CLUSTER_MEMBERS.name(), members);
+        }
+        return options.allowMembers().run(terminal, output.json(), flags, this::execute);
     }
 
     private int execute(final Configuration configuration) {
-        final CorePlan plan = Pinning.plan(configuration);
-        terminal.print(output.json() ? json(plan).toString() : text(plan, Settings.isReplicated(configuration)));
+        final boolean keepsProfile = configuration.get(Settings.THREADS_MODE) == ThreadsMode.PINNED
+                && ClusterSettings.isUnset(configuration, Settings.THREADS_MODE);
+        final PlanReport report = new PlanReport(
+                Pinning.plan(configuration), configuration, keepsProfile ? options.profileName(terminal) : "pinned");
+        terminal.print(output.json() ? report.json().toString() : report.text());
         return ExitCode.DONE.code();
-    }
-
-    private static List<String> settings(final CorePlan plan) {
-        return List.of(Settings.THREADS_CORES.name() + "=" + CpuList.join(plan.eventLoopIds()));
-    }
-
-    private static List<String> systemd(final CorePlan plan) {
-        final Set<Integer> all = new TreeSet<>(plan.others());
-        all.addAll(plan.eventLoopIds());
-        final List<String> lines = new ArrayList<>(
-                List.of("[Service]", "Environment=FENCEGATE_PROFILE=pinned", "CPUAffinity=" + CpuList.format(all)));
-        if (nodes(plan.topology().usable()) > 1 && nodes(plan.eventLoops()) == 1) {
-            lines.addAll(List.of(
-                    "NUMAPolicy=preferred", "NUMAMask=" + plan.eventLoop().node()));
-        }
-        return lines;
-    }
-
-    private static long nodes(final List<Topology.Cpu> cpus) {
-        return cpus.stream().map(Topology.Cpu::node).distinct().count();
-    }
-
-    private static JsonObject json(final CorePlan plan) {
-        return new JsonObject()
-                .put("usableCores", CpuList.format(plan.topology().ids()))
-                .put("eventLoopCore", plan.eventLoop().id())
-                .put("eventLoopCores", CpuList.join(plan.eventLoopIds()))
-                .put("numaNode", plan.eventLoop().node())
-                .put("isolated", plan.isIsolated())
-                .put("reservedCores", CpuList.format(plan.reserved()))
-                .put("otherCores", CpuList.format(plan.others()))
-                .put("settings", settings(plan))
-                .put("systemd", systemd(plan))
-                .put("kernelArguments", plan.kernelArguments())
-                .put("warnings", plan.warnings());
-    }
-
-    private static String text(final CorePlan plan, final boolean isReplicated) {
-        final List<String> lines = new ArrayList<>();
-        lines.add("Usable cores:   " + CpuList.format(plan.topology().ids()));
-        plan.eventLoops().forEach(cpu -> lines.add("Event loop:     " + cpu.id() + " (NUMA node " + cpu.node() + ")"));
-        lines.add("Keep free:      " + CpuList.format(plan.reserved()));
-        lines.add("Other threads:  " + CpuList.format(plan.others()));
-        plan.warnings().forEach(warning -> lines.add("Warning:        " + warning));
-        section(lines, "Settings, for --profile pinned --config FILE", settings(plan));
-        section(lines, "systemd: systemctl edit fencegate-gateway" + (isReplicated ? "-member@" : ""), systemd(plan));
-        section(
-                lines,
-                "systemd: the driver, sequencer and clients on this host",
-                List.of("[Service]", "CPUAffinity=" + CpuList.format(plan.others())));
-        section(lines, "Kernel arguments", List.of(plan.kernelArguments()));
-        return String.join("\n", lines);
-    }
-
-    private static void section(final List<String> lines, final String title, final List<String> body) {
-        lines.add("");
-        lines.add("# " + title);
-        lines.addAll(body);
     }
 }

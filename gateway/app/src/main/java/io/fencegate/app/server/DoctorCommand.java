@@ -1,5 +1,6 @@
 package io.fencegate.app.server;
 
+import java.nio.file.Path;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.assembly.config.Configuration;
@@ -58,14 +59,11 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return options.run(terminal, output.json(), cluster.flags(), this::execute);
+        return options.allowMembers().run(terminal, output.json(), cluster.flags(), this::execute);
     }
 
     private int execute(final Configuration settings) {
-        final List<Finding> findings = new ArrayList<>(Doctor.run(
-                effectiveProfile(settings),
-                EventLoops.ofHost(settings).count(),
-                DataDirectory.journalOf(settings, options.directory(terminal))));
+        final List<Finding> findings = new ArrayList<>(checkHost(settings));
         findings.addAll(new DeploymentChecks(settings).run(new LinuxHost()::text));
         boolean failed = false;
         for (final Finding finding : findings) {
@@ -89,9 +87,17 @@ public final class DoctorCommand implements Callable<Integer> {
         return (failed ? ExitCode.REFUSED : ExitCode.DONE).code();
     }
 
-    /** Returns the profile with the user's thread and core settings applied. */
-    private Profile effectiveProfile(final Configuration configuration) {
+    private List<Finding> checkHost(final Configuration settings) {
         final Profile profile = Profile.named(options.profileName(terminal));
+        final int eventLoops = EventLoops.ofHost(settings).count();
+        final Path journal = DataDirectory.journalOf(settings, options.directory(terminal));
+        return settings.get(Settings.GATEWAY_MEMBERS).isEmpty()
+                ? Doctor.run(effectiveProfile(profile, settings), eventLoops, journal)
+                : Doctor.runForMembers(effectiveProfile(profile.forMember(), settings), eventLoops, journal);
+    }
+
+    /** Returns the profile with the user's thread and core settings applied. */
+    private static Profile effectiveProfile(final Profile profile, final Configuration configuration) {
         final Map<String, String> values = profile.values();
         for (final Setting<?> setting : List.of(
                 Settings.THREADS_MODE,

@@ -67,6 +67,9 @@ public abstract class ServerCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
+        if (role.equals("server") || role.equals("gateway")) {
+            options.allowMembers();
+        }
         final Configuration given = options.read(terminal, List.of(), flags());
         return options.run(terminal, output.json(), withDefaults(given, options.directory(terminal)), this::execute);
     }
