@@ -88,6 +88,18 @@ class ProfileTest {
                 flags.contains(" InitialHeapSize = " + ((profile.equals("laptop") ? 64 : heapMib) << 20) + " "), flags);
     }
 
+    @ParameterizedTest
+    @MethodSource("profiles")
+    void aSequencerNodeUsesG1WithASmallYoungGeneration(final Profile profile, @TempDir final Path directory) throws Exception {
+        final String raft = "@" + ROOT.resolve("tuning/jvm/raft.args");
+        final Started jvm = start(directory, List.of(raft, "-XX:MaxRAM=256m", "-XX:+PrintFlagsFinal"), profile.name());
+
+        final String flags = jvm.output().replaceAll(" +", " ");
+        assertEquals(0, jvm.exit(), flags);
+        assertTrue(flags.contains(" UseG1GC = true "), flags);
+        assertTrue(flags.contains(" MaxNewSize = " + (32 << 20) + " "), flags);
+    }
+
     @Test
     void anArgumentThatTheJvmDoesNotKnowWouldBeNoticed(@TempDir final Path directory) throws Exception {
         final Started jvm = start(directory, "-XX:+NoSuchFlag", "laptop");
