@@ -16,6 +16,7 @@ public final class ResponseIdleStrategy extends TimedIdleStrategy {
     private static final int SLEEP_DIVISOR = 16;
 
     private final SpinPhase spin = new SpinPhase(SPIN_NS);
+    private final MigrationSchedule migration = new MigrationSchedule();
 
     public ResponseIdleStrategy() {
         super(SystemNanoClock.INSTANCE);
@@ -23,7 +24,9 @@ public final class ResponseIdleStrategy extends TimedIdleStrategy {
 
     @Override
     void idleAfter(final long waitedNs) {
-        if (!spin.tryWait(waitedNs)) {
+        if (waitedNs == 0 && migration.shouldSleep(spin.isCoreShared())) {
+            LockSupport.parkNanos(1);
+        } else if (!spin.tryWait(waitedNs)) {
             LockSupport.parkNanos(Math.min(waitedNs / SLEEP_DIVISOR, SLEEP_MAX_NS));
         }
     }

@@ -25,6 +25,11 @@ public final class SpinPhase {
         this.lengthNs = lengthNs;
     }
 
+    /** Returns whether another thread was waiting for this core at the last yield. */
+    boolean isCoreShared() {
+        return budget.isCoreShared();
+    }
+
     /** Spins or yields once. Returns false, without waiting, if a wait of this age should sleep instead. */
     public boolean tryWait(final long waitedNs) {
         if (waitedNs >= lengthNs) {

@@ -23,12 +23,18 @@ final class YieldBudget {
 
     static final int DEBT_MAX = 3 * SLOW_YIELD_DEBT;
 
-    /** Yields are tried again after this time, at the risk of one time slice. */
-    static final long SUSPENSION_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /**
+     * Yields are tried again after this time, at the risk of one time slice. A JIT compiler often leaves the core that
+     * soon. The time doubles until the slow yields are made up for.
+     */
+    static final long SUSPENSION_MIN_NS = TimeUnit.MILLISECONDS.toNanos(8);
+
+    static final long SUSPENSION_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final NanoClock clock;
     private final Runnable yielding;
     private long yieldAgainNs;
+    private long suspensionNs = SUSPENSION_MIN_NS;
     private int debt;
     private boolean isCoreShared;
 
@@ -54,7 +60,10 @@ final class YieldBudget {
         isCoreShared = nowNs - startNs > SWITCH_NS;
         debt = nowNs - startNs > SLOW_YIELD_NS ? Math.min(debt + SLOW_YIELD_DEBT, DEBT_MAX) : Math.max(debt - 1, 0);
         if (debt == DEBT_MAX) {
-            yieldAgainNs = nowNs + SUSPENSION_NS;
+            yieldAgainNs = nowNs + suspensionNs;
+            suspensionNs = Math.min(2 * suspensionNs, SUSPENSION_MAX_NS);
+        } else if (debt == 0) {
+            suspensionNs = SUSPENSION_MIN_NS;
         }
         return true;
     }

@@ -1,7 +1,7 @@
 package io.fencegate.codecs.idle;
 
 import static io.fencegate.codecs.idle.AdaptiveBackoffIdleStrategy.YIELDS_MAX;
-import static io.fencegate.codecs.idle.YieldBudget.SUSPENSION_NS;
+import static io.fencegate.codecs.idle.YieldBudget.SUSPENSION_MIN_NS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,7 +49,7 @@ class AdaptiveBackoffIdleStrategyTest {
         dearYieldsLeft = Integer.MAX_VALUE;
         assertEquals(3, yieldsOfAWait());
 
-        nowNs += SUSPENSION_NS - 1;
+        nowNs += SUSPENSION_MIN_NS - 1;
         assertEquals(0, yieldsOfAWait());
 
         nowNs++;
@@ -62,7 +62,7 @@ class AdaptiveBackoffIdleStrategyTest {
         dearYieldsLeft = 3;
         assertEquals(3, yieldsOfAWait());
 
-        nowNs += SUSPENSION_NS;
+        nowNs += SUSPENSION_MIN_NS;
         assertEquals(YIELDS_MAX, yieldsOfAWait());
     }
 

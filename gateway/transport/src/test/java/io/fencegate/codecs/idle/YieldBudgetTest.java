@@ -1,5 +1,6 @@
 package io.fencegate.codecs.idle;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,31 @@ class YieldBudgetTest {
     private long nowNs;
     private long yieldNs;
     private final YieldBudget budget = new YieldBudget(() -> nowNs, () -> nowNs += yieldNs);
+
+    @Test
+    void suspensionsGrowUntilFastYieldsHaveMadeUpForTheSlowOnes() {
+        for (final int expectedMs : new int[] {8, 16, 32, 64, 100, 100}) {
+            assertEquals(expectedMs, nextSuspensionMs());
+        }
+        for (int i = 0; i < YieldBudget.DEBT_MAX; i++) {
+            assertTrue(budget.tryYield());
+        }
+        assertEquals(8, nextSuspensionMs());
+    }
+
+    private int nextSuspensionMs() {
+        yieldNs = YieldBudget.SLOW_YIELD_NS + 1;
+        for (int i = 0; i < YieldBudget.DEBT_MAX / YieldBudget.SLOW_YIELD_DEBT; i++) {
+            budget.tryYield();
+        }
+        yieldNs = 0;
+        int millis = 0;
+        while (!budget.tryYield()) {
+            nowNs += 1_000_000;
+            millis++;
+        }
+        return millis;
+    }
 
     @Test
     void theCoreIsSharedUntilAYieldReturnsAtOnce() {
