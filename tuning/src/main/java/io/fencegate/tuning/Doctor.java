@@ -28,7 +28,11 @@ public final class Doctor {
     }
 
     static List<Finding> run(
-            final HostInfo host, final Profile profile, final int eventLoops, final boolean areMembers, final Path journalDirectory) {
+            final HostInfo host,
+            final Profile profile,
+            final int eventLoops,
+            final boolean areMembers,
+            final Path journalDirectory) {
         final ProcessorChecks processor = new ProcessorChecks(host, profile);
         final MemoryChecks memory = new MemoryChecks(host, profile);
         final VolumeChecks volume = new VolumeChecks(host, profile);

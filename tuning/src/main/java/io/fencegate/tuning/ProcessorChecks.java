@@ -92,7 +92,12 @@ final class ProcessorChecks {
                     warnings.isEmpty() ? why : String.join("; ", warnings),
                     "fencegate plan");
         } catch (final IllegalArgumentException unusable) {
-            return Finding.of("cores", Health.FAIL, unusable.getMessage(), why, areMembers ? "use --profile laptop" : "fencegate up --profile laptop");
+            return Finding.of(
+                    "cores",
+                    Health.FAIL,
+                    unusable.getMessage(),
+                    why,
+                    areMembers ? "use --profile laptop" : "fencegate up --profile laptop");
         }
     }
 

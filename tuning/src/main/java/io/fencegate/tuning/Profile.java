@@ -1,10 +1,10 @@
 package io.fencegate.tuning;
 
-import java.util.stream.Stream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A named set of default settings for one kind of machine. Anything that a user configures overrides it. Immutable.

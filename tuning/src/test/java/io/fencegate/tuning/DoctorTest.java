@@ -1,6 +1,5 @@
 package io.fencegate.tuning;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static io.fencegate.tuning.MadeUpHost.JOURNAL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the host check says of hosts that tests make up, and that it gets along with this one. */
@@ -47,7 +47,8 @@ class DoctorTest {
         host.processors(cpus).text("/sys/devices/system/cpu/isolated", isolated);
 
         for (final String profile : List.of("pinned", "server")) {
-            final List<Finding> findings = Doctor.run(host, Profile.named(profile).forMember(), 1, true, JOURNAL);
+            final List<Finding> findings =
+                    Doctor.run(host, Profile.named(profile).forMember(), 1, true, JOURNAL);
 
             for (final Finding finding : findings) {
                 assertEquals(finding.check().equals("cores") ? health : Health.OK, finding.health(), finding::toString);

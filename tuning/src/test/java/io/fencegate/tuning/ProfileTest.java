@@ -90,7 +90,8 @@ class ProfileTest {
 
     @ParameterizedTest
     @MethodSource("profiles")
-    void aSequencerNodeUsesG1WithASmallYoungGeneration(final Profile profile, @TempDir final Path directory) throws Exception {
+    void aSequencerNodeUsesG1WithASmallYoungGeneration(final Profile profile, @TempDir final Path directory)
+            throws Exception {
         final String raft = "@" + ROOT.resolve("tuning/jvm/raft.args");
         final Started jvm = start(directory, List.of(raft, "-XX:MaxRAM=256m", "-XX:+PrintFlagsFinal"), profile.name());
 

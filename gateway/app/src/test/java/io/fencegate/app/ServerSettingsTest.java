@@ -1,7 +1,5 @@
 package io.fencegate.app;
 
-import java.util.Properties;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,11 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code server} derives from two options, what it refuses, and what {@code doctor} says of it. */
 class ServerSettingsTest {
@@ -43,15 +43,23 @@ class ServerSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"server --node 1 --members ", "gateway --node 1 --set cluster.members=", "plan --members ", "doctor --members "})
+    @ValueSource(
+            strings = {
+                "server --node 1 --members ",
+                "gateway --node 1 --set cluster.members=",
+                "plan --members ",
+                "doctor --members "
+            })
     void theProfileServerPinsAMember(final String command) {
         // A command leaves its profile's Aeron settings in the system properties.
         final Properties before = (Properties) System.getProperties().clone();
-        final String out = run(command + MEMBERS + " --profile server --print-config").out();
+        final String out =
+                run(command + MEMBERS + " --profile server --print-config").out();
         System.setProperties(before);
 
-        for (final String line : List.of("threads.mode=pinned ", "threads.cores= ", "driver.cores= ", "journal.segment.length=256m ")) {
-            assertTrue(out.contains("\n" + line), line);
+        for (final String line :
+                List.of("threads.mode=pinned ", "threads.cores= ", "driver.cores= ", "journal.segment.length=256m ")) {
+            assertTrue(out.lines().anyMatch(printed -> printed.startsWith(line)), line);
         }
         assertTrue(out.lines().noneMatch(line -> line.matches("aeron.sender.idle.strategy=.*# profile.*")), out);
     }

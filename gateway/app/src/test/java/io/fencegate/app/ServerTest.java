@@ -1,17 +1,16 @@
 package io.fencegate.app;
 
-import io.fencegate.tuning.cpu.Topology;
-import io.fencegate.tuning.cpu.CpuList;
-import io.fencegate.tuning.LinuxHost;
-import java.util.stream.Stream;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.testsupport.Await;
+import io.fencegate.tuning.LinuxHost;
+import io.fencegate.tuning.cpu.CpuList;
+import io.fencegate.tuning.cpu.Topology;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
@@ -142,7 +142,8 @@ class ServerTest {
         assertEquals(0, run("server create --node 0 --dir " + dataOf(0)).exitCode());
         final Spawned pinned = start(
                 "server --profile server --set journal.segment.length=32m --set threads.cores=" + core
-                        + " --listen 127.0.0.1:" + proxyPort, 0);
+                        + " --listen 127.0.0.1:" + proxyPort,
+                0);
         awaitReady(List.of(pinned, start("server", 1), start("server", 2)));
         pinned.awaitErr("affinities verified: eventLoopCore=" + core);
 
@@ -157,7 +158,10 @@ class ServerTest {
     private static List<String> threadsOn(final int core, final long pid) throws IOException {
         final LinuxHost host = new LinuxHost();
         try (Stream<Path> tasks = Files.list(Path.of("/proc/" + pid + "/task"))) {
-            return tasks.filter(task -> host.text(task + "/status").flatMap(CpuList::allowedIn).filter(cpus -> cpus.contains(core)).isPresent())
+            return tasks.filter(task -> host.text(task + "/status")
+                            .flatMap(CpuList::allowedIn)
+                            .filter(cpus -> cpus.contains(core))
+                            .isPresent())
                     .flatMap(task -> host.text(task + "/comm").stream())
                     .toList();
         }

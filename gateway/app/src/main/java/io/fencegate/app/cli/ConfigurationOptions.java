@@ -1,8 +1,5 @@
 package io.fencegate.app.cli;
 
-import io.fencegate.tuning.Profile;
-import java.util.stream.Stream;
-import java.util.HashMap;
 import io.fencegate.assembly.config.AeronSettings;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
@@ -17,14 +14,17 @@ import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.ServerLog;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.tuning.Profile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.slf4j.event.Level;
 import picocli.CommandLine.Option;
 

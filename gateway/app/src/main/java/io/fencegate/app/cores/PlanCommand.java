@@ -1,24 +1,16 @@
 package io.fencegate.app.cores;
 
-import io.fencegate.assembly.config.ClusterSettings;
-import io.fencegate.assembly.config.ThreadsMode;
-import java.util.HashMap;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.config.ThreadsMode;
 import io.fencegate.assembly.output.ExitCode;
-import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.threads.Pinning;
-import io.fencegate.tuning.cpu.CorePlan;
-import io.fencegate.tuning.cpu.CpuList;
-import io.fencegate.tuning.cpu.Topology;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

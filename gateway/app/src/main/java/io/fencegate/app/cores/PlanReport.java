@@ -1,25 +1,15 @@
 package io.fencegate.app.cores;
 
-import io.fencegate.app.cli.ConfigurationOptions;
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.JsonObject;
-import io.fencegate.assembly.output.Terminal;
-import io.fencegate.assembly.threads.Pinning;
 import io.fencegate.tuning.cpu.CorePlan;
 import io.fencegate.tuning.cpu.CpuList;
 import io.fencegate.tuning.cpu.Topology;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /**
  * A core plan as {@code fencegate plan} prints it.
@@ -53,7 +43,8 @@ record PlanReport(CorePlan plan, Configuration configuration, String profile) {
         section(lines, "systemd: systemctl edit " + unit(), systemd());
         section(
                 lines,
-                "systemd: " + (isClusterHost() ? "other services" : "the driver, sequencer and clients") + " on this host",
+                "systemd: " + (isClusterHost() ? "other services" : "the driver, sequencer and clients")
+                        + " on this host",
                 List.of("[Service]", "CPUAffinity=" + CpuList.format(plan.others())));
         section(lines, "Kernel arguments", List.of(plan.kernelArguments()));
         return String.join("\n", lines);

@@ -1,6 +1,5 @@
 package io.fencegate.app.server;
 
-import java.nio.file.Path;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.assembly.config.Configuration;
@@ -16,6 +15,7 @@ import io.fencegate.tuning.Finding;
 import io.fencegate.tuning.Health;
 import io.fencegate.tuning.LinuxHost;
 import io.fencegate.tuning.Profile;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -2,6 +2,7 @@ package io.fencegate.app.cores;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
@@ -32,7 +33,12 @@ class PlanReportTest {
             8 | true  | 7 | 0-2,4-7 | 0-2,4-6 | 3,7
             """)
     void aHostGivesItsEventLoopOnePhysicalCore(
-            final int cpus, final boolean hasSmt, final int loop, final String own, final String others, final String isolated) {
+            final int cpus,
+            final boolean hasSmt,
+            final int loop,
+            final String own,
+            final String others,
+            final String isolated) {
         final String text = new PlanReport(plan(cpus, hasSmt), cluster, "server").text();
 
         for (final String expected : List.of(
@@ -50,6 +56,9 @@ class PlanReportTest {
         for (int cpu = 0; hasSmt && cpu < cpus; cpu++) {
             files.put(CPUS + "cpu" + cpu + "/topology/thread_siblings_list", cpu + "," + (cpu + cpus / 2) % cpus);
         }
-        return CorePlan.of(path -> Optional.ofNullable(files.get(path)), EventLoops.ofHost(cluster).count(), List.of());
+        return CorePlan.of(
+                path -> Optional.ofNullable(files.get(path)),
+                EventLoops.ofHost(cluster).count(),
+                List.of());
     }
 }

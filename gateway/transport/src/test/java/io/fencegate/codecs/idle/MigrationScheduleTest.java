@@ -1,6 +1,7 @@
 package io.fencegate.codecs.idle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,9 @@ class MigrationScheduleTest {
     }
 
     private List<Integer> sleepsAmong(final int waits, final boolean isCoreShared) {
-        return IntStream.rangeClosed(1, waits).filter(wait -> schedule.shouldSleep(isCoreShared)).boxed().toList();
+        return IntStream.rangeClosed(1, waits)
+                .filter(wait -> schedule.shouldSleep(isCoreShared))
+                .boxed()
+                .toList();
     }
 }
