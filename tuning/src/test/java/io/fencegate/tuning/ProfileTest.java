@@ -99,6 +99,7 @@ class ProfileTest {
         assertEquals(0, jvm.exit(), flags);
         assertTrue(flags.contains(" UseG1GC = true "), flags);
         assertTrue(flags.contains(" MaxNewSize = " + (32 << 20) + " "), flags);
+        assertEquals(!profile.name().equals("laptop"), flags.contains(" MaxHeapFreeRatio = 100 "), flags);
     }
 
     @Test
