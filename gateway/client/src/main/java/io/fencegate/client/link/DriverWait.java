@@ -1,44 +1,53 @@
 package io.fencegate.client.link;
 
+import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.fencegate.codecs.wakeup.Doorbell;
 import io.fencegate.codecs.wakeup.LocalDriver;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.BufferUtil;
+import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
  * A {@link ResponseWait} on the sockets of an embedded media driver that has no other client. The status messages that
  * open a sender's window wake nobody, so sleeps are short after flow control has stopped a sender.
  *
- * <p>{@link #prepare()} reads the driver's counters, so it must not be called once the driver is closing.
+ * <p>It maps the driver's counters itself, because the driver unmaps them whenever its thread is interrupted.
  */
 public final class DriverWait implements ResponseWait {
     private static final long SLEEP_MIN_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final int FLUSHES_MAX = 64;
 
     private final LocalDriver driver;
-    private final CountersReader counters;
+    private final Path cncFile;
 
     /** Null while released. */
     private volatile Doorbell doorbell;
 
     private volatile boolean isWoken;
+    private MappedByteBuffer cnc;
+    private AtomicBuffer counters;
     private long senderStops;
     private long senderStoppedNs = System.nanoTime();
 
-    private DriverWait(final LocalDriver driver, final CountersReader counters) {
+    private DriverWait(final LocalDriver driver, final Path cncFile) {
         this.driver = driver;
-        this.counters = counters;
+        this.cncFile = cncFile;
     }
 
     /** Returns a wait on a driver's sockets, or null if the driver does not report its datagrams. */
     public static ResponseWait of(final MediaDriver embedded) {
         return LocalDriver.find(embedded.aeronDirectoryName())
                 .filter(local -> local.waiters().isEnabled())
-                .map(local -> new DriverWait(local, embedded.context().countersManager()))
+                .map(local -> new DriverWait(local, Path.of(embedded.aeronDirectoryName(), CncFileDescriptor.CNC_FILE)))
                 .orElse(null);
     }
 
@@ -71,13 +80,15 @@ public final class DriverWait implements ResponseWait {
     }
 
     private long counter(final SystemCounterDescriptor descriptor) {
-        return counters.getCounterValue(descriptor.id());
+        return counters.getLongVolatile(CountersReader.counterOffset(descriptor.id()));
     }
 
     private boolean tryOpen() {
         try {
+            mapCounters();
             doorbell = new Doorbell();
-        } catch (final UncheckedIOException | OutOfMemoryError noDescriptorsOrDirectMemory) {
+        } catch (final IOException | UncheckedIOException | OutOfMemoryError noDriverOrResources) {
+            release();
             return false;
         }
         doorbell.watchSockets(true);
@@ -85,6 +96,13 @@ public final class DriverWait implements ResponseWait {
         // Any duty cycle of the driver may take a datagram from its socket, after the client has looked for it.
         driver.waiters().setDataListener(this::wake);
         return true;
+    }
+
+    private void mapCounters() throws IOException {
+        try (FileChannel file = FileChannel.open(cncFile)) {
+            cnc = file.map(FileChannel.MapMode.READ_ONLY, 0, file.size());
+        }
+        counters = CncFileDescriptor.createCountersValuesBuffer(cnc, CncFileDescriptor.createMetaDataBuffer(cnc));
     }
 
     @Override
@@ -117,5 +135,8 @@ public final class DriverWait implements ResponseWait {
             doorbell.close();
             doorbell = null;
         }
+        counters = null;
+        BufferUtil.free(cnc);
+        cnc = null;
     }
 }
