@@ -1,5 +1,8 @@
 package io.fencegate.jdbc;
 
+import java.sql.SQLTransientException;
+import org.postgresql.xa.PGXADataSource;
+import javax.sql.XAConnection;
 import static io.fencegate.testsupport.TestDatabase.execute;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -298,22 +301,27 @@ abstract class FencedTransactionScenarios {
     }
 
     @Test
-    void behindAPoolerAnEarlierStatementCannotEndTheTransaction() throws Exception {
+    void underJtaOnlyTheManagerEndsTheTransaction() throws Exception {
         assumeTrue(kind == TestDatabase.Kind.POSTGRESQL, "MariaDB's named locks always belong to the session");
-        try (Connection connection = DriverManager.getConnection(database.startPooler());
+        final PGXADataSource source = new PGXADataSource();
+        source.setUrl(database.url());
+        final XAConnection pooled = source.getXAConnection();
+        try (Connection connection = pooled.getConnection();
                 Statement earlier = connection.createStatement()) {
             connection.setAutoCommit(false);
             final TransactionFence fence =
-                    new TransactionFence(FenceTable.of(connection), acquire(oldGate, newCounter()));
+                    new TransactionFence(FenceTable.of(connection, false), acquire(oldGate, newCounter()));
             fence.enter();
             assertThrows(SQLException.class, () -> earlier.execute("SELECT 1; ROLLBACK"));
             earlier.addBatch("ROLLBACK");
             assertThrows(SQLException.class, earlier::executeBatch);
             assertThrows(SQLException.class, fence::prepareCommit);
-            // A pool's timeout.
+            // The manager's timeout.
             threads.submit(() -> earlier.execute("ROLLBACK")).get();
             fence.exit(false);
             assertEquals(1, execute(connection, "ROLLBACK", "SELECT 1"));
+        } finally {
+            pooled.close();
         }
     }
 
@@ -440,17 +448,18 @@ abstract class FencedTransactionScenarios {
     }
 
     @Test
-    void aNewTableEndsATransactionThatIsAboutToCommitInTheOldOne() throws Exception {
+    void aNewTableAwaitsATransactionThatIsAboutToCommitInTheOldOne() throws Exception {
         final String url = database.createSchema("late");
-        assertMigrationEndsAPausedCommit(url, selecting("late"));
+        assertMigrationAwaitsAPausedCommit(url, selecting("late"));
         if (kind == TestDatabase.Kind.POSTGRESQL) {
             final String first = database.createSchema("first_on_path");
-            assertMigrationEndsAPausedCommit(
+            assertMigrationAwaitsAPausedCommit(
                     first, TestDatabase.dataSource(() -> DriverManager.getConnection(first + ",public")));
         }
     }
 
-    private void assertMigrationEndsAPausedCommit(final String url, final DataSource tenant) throws Exception {
+    private void assertMigrationAwaitsAPausedCommit(final String url, final DataSource tenant) throws Exception {
+        final HeldLock held;
         final HeldLock old = acquire(oldGate, newCounter());
         try (Connection joined = tenant.getConnection()) {
             joined.setAutoCommit(false);
@@ -459,11 +468,13 @@ abstract class FencedTransactionScenarios {
                 fence.enter();
                 fence.prepareCommit();
                 migrate(url);
-                FencedTransactions.run(tenant, takeOver(old.name()), none -> {});
-                assertThrows(SQLException.class, joined::commit);
+                held = takeOver(old.name());
+                assertThrows(SQLTransientException.class, () -> FencedTransactions.run(tenant, held, none -> {}));
+                joined.commit();
             } finally {
                 fence.exit(false);
             }
+            FencedTransactions.run(tenant, held, none -> {});
         }
     }
 

@@ -35,13 +35,13 @@ final class BoundConnectionGuard implements TransactionSynchronization {
         final ConnectionHolder holder = (ConnectionHolder) TransactionSynchronizationManager.getResource(dataSource);
         final GuardedConnection guarded = new GuardedConnection(table);
         EnclosingTransaction.register(dataSource, new BoundConnectionGuard(holder, guarded));
-        // Spring may release a connection that is not in use.
+        // Under JTA, Spring replaces a connection that is not in use when it suspends the transaction.
         holder.requested();
         ReflectionUtils.invokeMethod(SET_CONNECTION, holder, guarded.proxy());
         return guarded;
     }
 
-    /** A later callback may close the holder's connection. */
+    /** Under JTA, a later callback closes the holder's connection. */
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;

@@ -15,9 +15,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.TransactionStatus;
-import org.springframework.transaction.jta.JtaTransactionObject;
-import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -69,7 +67,6 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
      * @param held the lock, whose name selects the fence
      * @param work the statements
      * @throws LockLostException if the lock is lost, or a newer holder has begun; the transaction is rolled back
-     * @throws IllegalTransactionStateException if the transaction uses JTA, is read-only, or is not the data source's
      * @throws org.springframework.dao.ConcurrencyFailureException if the current transaction's snapshot lacks an earlier
      *     one under the lock; retry it
      */
@@ -99,7 +96,6 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
             throw JoinedFence.translate(failure);
         }
         return transactions.execute(status -> {
-            refuseJta(status);
             final TransactionFence fence = join(held);
             boolean hasReturned = false;
             try {
@@ -112,18 +108,6 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
                 }
             }
         });
-    }
-
-    /** The transaction shows JTA even if a proxy hides the manager's class. */
-    private static void refuseJta(final TransactionStatus status) {
-        if (status instanceof DefaultTransactionStatus current
-                && current.hasTransaction()
-                && current.getTransaction() instanceof JtaTransactionObject) {
-            throw new IllegalTransactionStateException(
-                    "A JTA transaction cannot be fenced, because a successor cannot end it once it is prepared. Give"
-                            + " FencedTransactionTemplate a local transaction manager, such as JdbcTransactionManager,"
-                            + " and a DataSource without XA.");
-        }
     }
 
     private TransactionFence join(final HeldLock held) {
@@ -139,8 +123,9 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
                 throw new IllegalTransactionStateException(
                         "The transaction manager does not manage this DataSource, so its statements cannot be fenced.");
             }
+            final boolean isLocal = !(transactions.getTransactionManager() instanceof JtaTransactionManager);
             final Connection target = GuardedConnection.targetOf(connection);
-            final FenceTable table = FenceTable.of(target);
+            final FenceTable table = FenceTable.of(target, isLocal);
             final TransactionFence fence = JoinedFence.enter(dataSource, table, held);
             final GuardedConnection guard = target == connection
                     ? BoundConnectionGuard.install(dataSource, table)

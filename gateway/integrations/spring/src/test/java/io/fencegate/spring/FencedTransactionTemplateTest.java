@@ -15,10 +15,6 @@ import io.fencegate.jdbc.internal.GuardedConnection;
 import io.fencegate.shedlock.FencegateLockProvider;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testsupport.TestDatabase;
-import jakarta.transaction.Status;
-import jakarta.transaction.UserTransaction;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +44,6 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
-import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -95,7 +90,6 @@ class FencedTransactionTemplateTest {
             refusesTransactionsThatItCannotFence(
                     source, new JdbcTransactionManager(new DriverManagerDataSource(database.url())));
             outer.setReadOnly(false);
-            refusesJta(source);
             aReleasedLockKeepsItsLeaseUntilTheTransactionEnds();
             aLockThatEndsBeforeTheRollbackStillRaisesTheFence();
             aRollbackInSqlDoesNotEndTheFence();
@@ -413,31 +407,6 @@ class FencedTransactionTemplateTest {
                     mismatched.run(held, this::increment);
                 }));
         assertEquals(7, count());
-    }
-
-    private void refusesJta(final DataSource source) {
-        final HeldLock held = takeOver();
-        final long before = count();
-        for (final boolean isJoined : List.of(true, false)) {
-            final List<String> calls = new ArrayList<>();
-            final InvocationHandler provider = (proxy, method, arguments) -> {
-                if ("getStatus".equals(method.getName())) {
-                    return isJoined || calls.contains("begin") ? Status.STATUS_ACTIVE : Status.STATUS_NO_TRANSACTION;
-                }
-                calls.add(method.getName());
-                return null;
-            };
-            final UserTransaction transaction = (UserTransaction) Proxy.newProxyInstance(
-                    getClass().getClassLoader(), new Class<?>[] {UserTransaction.class}, provider);
-            final FencedTransactionTemplate jta =
-                    new FencedTransactionTemplate(source, new JtaTransactionManager(transaction));
-
-            final Exception refusal =
-                    assertThrows(IllegalTransactionStateException.class, () -> jta.run(held, this::increment));
-            assertTrue(refusal.getMessage().contains("A JTA transaction cannot be fenced"), refusal::getMessage);
-            assertEquals(isJoined ? List.of("setRollbackOnly") : List.of("begin", "rollback"), calls);
-        }
-        assertEquals(before, count());
     }
 
     /** Without renewals, the holder does not learn that its lease has ended. */

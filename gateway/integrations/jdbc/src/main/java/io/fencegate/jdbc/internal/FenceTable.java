@@ -32,9 +32,14 @@ public abstract class FenceTable {
     }
 
     public static FenceTable of(final Connection connection) throws SQLException {
+        return of(connection, true);
+    }
+
+    /** {@code outlastsTransaction} is false if the connection returns to its pool with the commit, as under JTA. */
+    public static FenceTable of(final Connection connection, final boolean outlastsTransaction) throws SQLException {
         final String product = connection.getMetaData().getDatabaseProductName();
         if ("PostgreSQL".equals(product)) {
-            return new PostgresTable(connection);
+            return new PostgresTable(connection, outlastsTransaction);
         }
         // MySQL's driver reports every server as MySQL.
         if ("MariaDB".equals(product)

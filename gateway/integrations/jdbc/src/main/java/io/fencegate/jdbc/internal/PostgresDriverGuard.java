@@ -15,7 +15,7 @@ import java.sql.SQLFeatureNotSupportedException;
  * Neither the server nor the driver has a hook for that, so it wraps the query executor in the driver's private field.
  */
 final class PostgresDriverGuard implements InvocationHandler {
-    /** A pool must still be able to roll back from a thread of its own, after a timeout. */
+    /** A JTA manager must still be able to roll back from a thread of its own, after a timeout. */
     private final Thread worker = Thread.currentThread();
 
     private final Object driverConnection;
@@ -57,8 +57,8 @@ final class PostgresDriverGuard implements InvocationHandler {
             return guard;
         } catch (final ReflectiveOperationException | SQLException | RuntimeException failure) {
             throw new SQLFeatureNotSupportedException(
-                    "Behind a pooler, a fenced transaction needs reflective access to pgjdbc's connection,"
-                            + " or a ROLLBACK could escape the fence. Use pgjdbc 42, or a direct"
+                    "Behind a pooler or under JTA, a fenced transaction needs reflective access to pgjdbc's connection,"
+                            + " or a ROLLBACK could escape the fence. Use pgjdbc 42, or a local transaction on a direct"
                             + " connection: cause=" + failure,
                     failure);
         }
@@ -72,7 +72,7 @@ final class PostgresDriverGuard implements InvocationHandler {
         return Class.forName("org.postgresql." + name, false, loader);
     }
 
-    /** After a pool's timeout, the connection's next user may have wrapped this guard. It then only passes calls on. */
+    /** After a JTA timeout, the connection's next user may have wrapped this guard. It then only passes calls on. */
     void release() {
         isReleased = true;
         try {

@@ -6,7 +6,7 @@ import java.sql.Savepoint;
 
 /**
  * PostgreSQL. Its advisory locks end with the transaction, unless they are taken for the session too. That is left out
- * behind a pooler, which may give the session to another client before the lock is freed. A
+ * behind a pooler, which may give the session to another client before the lock is freed, and under JTA. A
  * {@link PostgresDriverGuard} then keeps the work from ending the transaction.
  */
 final class PostgresTable extends FenceTable {
@@ -25,6 +25,8 @@ final class PostgresTable extends FenceTable {
     private static final String MISSING_TABLE = "42P01";
     private static final String IN_FAILED_TRANSACTION = "25P02";
 
+    private final boolean outlastsTransaction;
+
     /** The session's lock, or null. */
     private Long keyKept;
 
@@ -32,8 +34,9 @@ final class PostgresTable extends FenceTable {
 
     private record Found(long nonce, boolean isCommitBlocked) {}
 
-    PostgresTable(final Connection connection) {
+    PostgresTable(final Connection connection, final boolean outlastsTransaction) {
         super(new PostgresLocator(connection), MISSING_TABLE);
+        this.outlastsTransaction = outlastsTransaction;
     }
 
     @Override
@@ -67,7 +70,7 @@ final class PostgresTable extends FenceTable {
     void keepLock(final long key) throws SQLException {
         final String lockIfDirect =
                 "SELECT 1, pg_advisory_lock(?) WHERE pg_backend_pid() = coalesce(?::int, pg_backend_pid())";
-        if (number(lockIfDirect, advisoryKey(key), processIdAtLogin()) != 0) {
+        if (outlastsTransaction && number(lockIfDirect, advisoryKey(key), processIdAtLogin()) != 0) {
             keyKept = advisoryKey(key);
         } else {
             driverGuard = PostgresDriverGuard.acquire(connection);

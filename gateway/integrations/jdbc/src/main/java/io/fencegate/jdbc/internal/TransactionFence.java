@@ -1,5 +1,7 @@
 package io.fencegate.jdbc.internal;
 
+import io.fencegate.client.error.NotReachableException;
+import java.sql.SQLTransientException;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.connection.RetainedLease;
 import io.fencegate.client.error.FencegateException;
@@ -106,11 +108,18 @@ public final class TransactionFence {
      * has to end first, and one that begins later finds the new table before its commit.
      */
     private void checkFirstUse() throws SQLException {
-        confirmLease();
         final TableLocator.Location shadowed = table.locator.findShadowed();
+        try {
+            confirmLease();
+        } catch (final NotReachableException | IllegalStateException unreachableOrClosed) {
+            if (shadowed != null) {
+                throw unreachableOrClosed;
+            }
+        }
         if (shadowed != null && !isAlreadyFencedIn(shadowed)) {
             table.withTemporaryLocks(() -> table.locator.at(shadowed, () -> {
-                lockNames();
+                lock(tokenKey(), this::refuseIfNested);
+                lock(keyOf(name), this::refuseWhileOpenInShadowed);
                 table.checkSnapshot(name);
                 return null;
             }));
@@ -281,11 +290,29 @@ public final class TransactionFence {
     }
 
     private void lockNames() throws SQLException {
-        lock(tokenKey(), false);
-        lock(keyOf(name), true);
+        lock(tokenKey(), this::refuseIfNested);
+        lock(keyOf(name), this::terminateOwner);
     }
 
-    private void lock(final long key, final boolean mayTerminate) throws SQLException {
+    /** What to do about a named lock that another session has had for too long. */
+    @FunctionalInterface
+    private interface Overdue {
+        void onLock(long key) throws SQLException;
+    }
+
+    private void refuseIfNested(final long key) {
+        if (isAlreadyFencedIn(table.locator.location())) {
+            throw nestedTransaction();
+        }
+    }
+
+    /** It is not terminated, because it may be another deployment's. */
+    private void refuseWhileOpenInShadowed(final long key) throws SQLException {
+        throw new SQLTransientException("A transaction under this name is open in another table of fences: resource="
+                + name + " table=" + table.locator.location().name() + ". Retry when it has ended.");
+    }
+
+    private void lock(final long key, final Overdue overdue) throws SQLException {
         long patientUntilNs = System.nanoTime() + PATIENCE_NS;
         for (long pauseMs = 1; !table.tryLock(key); pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS)) {
             if (!lease.isHeld()) {
@@ -293,11 +320,7 @@ public final class TransactionFence {
             }
             if (System.nanoTime() - patientUntilNs >= 0) {
                 refuseIfOwnerIsPrepared(key);
-                if (mayTerminate) {
-                    terminateOwner(key);
-                } else if (isAlreadyFencedIn(table.locator.location())) {
-                    throw nestedTransaction();
-                }
+                overdue.onLock(key);
                 patientUntilNs = System.nanoTime() + PATIENCE_NS;
             }
             pause(pauseMs);
