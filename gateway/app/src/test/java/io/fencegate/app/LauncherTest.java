@@ -112,7 +112,8 @@ class LauncherTest {
     void aSequencerNodeGetsItsCollectorUnlessTheUserChoosesOne() throws Exception {
         final String raft = "@" + home + "/tuning/jvm/raft.args";
         for (final String command : List.of("server", "sequencer", "up")) {
-            final List<String> args = launch(List.of(command, "--profile=server")).args();
+            final List<String> args =
+                    launch(List.of(command, "--profile=server")).args();
             assertTrue(args.indexOf(raft) > args.indexOf("@" + home + "/tuning/profiles/server/jvm.args"), command);
         }
 

@@ -268,8 +268,7 @@ public final class ClusterNode implements AutoCloseable {
     private IdleStrategy maintenanceIdleStrategy() {
         final IdleStrategy active = new SleepingMillisIdleStrategy(MAINTENANCE_IDLE_MS);
         final IdleStrategy resting = new SleepingMillisIdleStrategy(WakeIdleStrategy.REST_MAX_MS);
-        return new WorkCountIdleStrategy(workCount ->
-                (state() == NodeState.READY ? resting : active).idle(workCount));
+        return new WorkCountIdleStrategy(workCount -> (state() == NodeState.READY ? resting : active).idle(workCount));
     }
 
     /** Lets the driver signal the end of the log stream, which it does in its next heartbeat for that stream. */

@@ -1,6 +1,5 @@
 package io.fencegate.cluster;
 
-import io.fencegate.transport.driver.server.LogFlowControl;
 import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
@@ -22,6 +21,7 @@ import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.transport.driver.DriverExecutor;
 import io.fencegate.transport.driver.ErrorTexts;
+import io.fencegate.transport.driver.server.LogFlowControl;
 import io.fencegate.transport.driver.server.MemberNameResolver;
 import io.fencegate.transport.driver.server.MemberSendEndpoint;
 import io.fencegate.transport.driver.server.ReservedPortBinder;

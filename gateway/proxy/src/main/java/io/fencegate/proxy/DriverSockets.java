@@ -1,19 +1,19 @@
 package io.fencegate.proxy;
 
-import java.util.ArrayList;
-import java.util.Map;
-import io.fencegate.transport.driver.SocketWatcher;
-import java.util.List;
-import java.util.HashMap;
-import java.nio.channels.SelectableChannel;
-import java.nio.channels.DatagramChannel;
 import io.fencegate.transport.driver.DriverPoller;
-import java.nio.channels.SelectionKey;
+import io.fencegate.transport.driver.SocketWatcher;
 import io.netty.channel.IoRegistration;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.nio.NioIoOps;
 import io.netty.channel.nio.NioSelectableChannelIoHandle;
 import java.nio.channels.CancelledKeyException;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectableChannel;
+import java.nio.channels.SelectionKey;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The receive sockets of the proxy's media driver in Netty's selector, so that a server's response wakes the event loop.

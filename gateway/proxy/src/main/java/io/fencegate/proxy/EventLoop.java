@@ -1,13 +1,12 @@
 package io.fencegate.proxy;
 
-import java.util.Optional;
 import io.fencegate.codecs.wakeup.LocalDriver;
-import io.fencegate.transport.driver.DriverPoller;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.connection.Connections;
 import io.fencegate.proxy.metrics.ProxyCounters;
 import io.fencegate.proxy.relay.GradualClose;
 import io.fencegate.proxy.relay.Relays;
+import io.fencegate.transport.driver.DriverPoller;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -130,7 +130,8 @@ final class EventLoop implements AutoCloseable {
         final Optional<LocalDriver> local = backend.udpDriver();
         Throwable failure = null;
         try {
-            driver = local.flatMap(found -> found.attach(datagrams, streamId -> {})).orElse(null);
+            driver = local.flatMap(found -> found.attach(datagrams, streamId -> {}))
+                    .orElse(null);
             while (!isStopping) {
                 doWork();
                 if (isMovingClients) {

@@ -1,7 +1,7 @@
 package io.fencegate.replica;
 
-import io.aeron.CommonContext;
 import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;

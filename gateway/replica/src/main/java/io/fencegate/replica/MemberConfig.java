@@ -37,8 +37,10 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor, 
     public static final ClusterRole ROLE = new ClusterRole("gateway", "gw");
 
     /** A snapshot per 64 MiB of log, and at most 1 GiB of log kept for a member that is down. */
-    public static final MaintenanceConfig MAINTENANCE =
-            MaintenanceConfig.DEFAULT.withSnapshotLength(64L << 20).withLogBudget(1L << 30).withLagLengthMax(HostedReplica.LOG_TERM_LENGTH);
+    public static final MaintenanceConfig MAINTENANCE = MaintenanceConfig.DEFAULT
+            .withSnapshotLength(64L << 20)
+            .withLogBudget(1L << 30)
+            .withLagLengthMax(HostedReplica.LOG_TERM_LENGTH);
 
     /** Validates the cluster's size, and fits the gateway's settings to the node. */
     public MemberConfig {

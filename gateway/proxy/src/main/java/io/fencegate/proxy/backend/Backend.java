@@ -1,8 +1,8 @@
 package io.fencegate.proxy.backend;
 
-import java.util.Optional;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.proxy.metrics.ProxyCounters;
+import java.util.Optional;
 
 /**
  * The proxy's sessions with the sequencer and the gateways. Only the proxy's event loop uses it, and it never blocks.

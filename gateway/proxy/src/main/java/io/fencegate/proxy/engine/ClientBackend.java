@@ -1,11 +1,10 @@
 package io.fencegate.proxy.engine;
 
-import java.util.Optional;
-import io.fencegate.codecs.wakeup.SequencerDirectory;
-import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.login.Login;
+import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.codecs.wakeup.SequencerDirectory;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.backend.Caller;
 import io.fencegate.proxy.backend.Upstreams;
@@ -15,6 +14,7 @@ import io.fencegate.proxy.sequencer.SharedSessions;
 import io.fencegate.proxy.upstream.Servers;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -122,8 +122,11 @@ public final class ClientBackend implements Backend {
     @Override
     public Optional<LocalDriver> udpDriver() {
         final String directory = config.aeronDirectoryName();
-        final boolean mayUseIpc = config.gatewayChannel().contains("aeron:ipc") || SequencerDirectory.find(directory, config.ingressEndpoints()) != null;
-        return mayUseIpc ? Optional.empty() : LocalDriver.find(directory).filter(driver -> driver.waiters().isEnabled());
+        final boolean mayUseIpc = config.gatewayChannel().contains("aeron:ipc")
+                || SequencerDirectory.find(directory, config.ingressEndpoints()) != null;
+        return mayUseIpc
+                ? Optional.empty()
+                : LocalDriver.find(directory).filter(driver -> driver.waiters().isEnabled());
     }
 
     @Override

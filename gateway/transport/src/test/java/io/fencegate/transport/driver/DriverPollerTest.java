@@ -1,30 +1,31 @@
 package io.fencegate.transport.driver;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.io.TempDir;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.Test;
-import io.aeron.Publication;
-import io.fencegate.codecs.wakeup.Doorbell;
-import io.fencegate.transport.driver.client.ClientEndpoints;
+
 import io.aeron.Aeron;
-import org.junit.jupiter.api.AfterEach;
-import org.agrona.concurrent.UnsafeBuffer;
-import io.fencegate.codecs.wakeup.LocalDriver;
-import io.fencegate.transport.driver.server.ValidatingReceiveEndpoint;
-import java.util.function.Consumer;
-import io.fencegate.transport.driver.server.WakingReceiveEndpoint;
-import io.aeron.driver.MediaDriver;
-import java.nio.file.Path;
-import io.fencegate.testsupport.Await;
-import io.aeron.driver.ThreadingMode;
+import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.codecs.CommitPositionEncoder;
 import io.aeron.cluster.codecs.AppendPositionEncoder;
+import io.aeron.cluster.codecs.CommitPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.fencegate.codecs.wakeup.Doorbell;
+import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.testsupport.Await;
+import io.fencegate.transport.driver.client.ClientEndpoints;
+import io.fencegate.transport.driver.server.ValidatingReceiveEndpoint;
+import io.fencegate.transport.driver.server.WakingReceiveEndpoint;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A driver that sends to itself, and to which the test's thread is attached. */
 class DriverPollerTest {
@@ -107,7 +108,8 @@ class DriverPollerTest {
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
         input = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", STREAM_ID);
         output = aeron.addExclusivePublication(
-                "aeron:udp?term-length=64k|endpoint=" + Await.value(input::resolvedEndpoint, input::toString), STREAM_ID);
+                "aeron:udp?term-length=64k|endpoint=" + Await.value(input::resolvedEndpoint, input::toString),
+                STREAM_ID);
         Await.until(input::isConnected);
         poller = local.attach(doorbell, this::onTraffic).orElseThrow();
     }

@@ -1,17 +1,17 @@
 package io.fencegate.cluster.aeron.idle;
 
-import io.aeron.archive.client.AeronArchive;
-import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.aeron.Aeron;
-import io.fencegate.codecs.idle.ParkSignal;
-import io.fencegate.codecs.idle.WorkCountIdleStrategy;
-import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.RethrowingErrorHandler;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.driver.WakingDriver;
+import io.fencegate.codecs.idle.ParkSignal;
+import io.fencegate.codecs.idle.WakeIdleStrategy;
+import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import io.fencegate.codecs.wakeup.Doorbell;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import java.util.function.UnaryOperator;
@@ -100,8 +100,7 @@ abstract class ConsensusPollingStrategies implements NodeIdleStrategies {
                 }))
                 .epochClock(context.epochClock())
                 .clientName(context.serviceName()));
-        return context.aeron(aeron)
-                .ownsAeronClient(true);
+        return context.aeron(aeron).ownsAeronClient(true);
     }
 
     final IdleStrategy standBy(final ParkSignal signal, final long sleepMaxMs) {

@@ -1,10 +1,7 @@
 package io.fencegate.cluster.aeron.idle;
 
-import io.aeron.Aeron;
-import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
-import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.codecs.idle.ParkSignal;

@@ -1,21 +1,5 @@
 package io.fencegate.cluster.aeron.idle;
 
-import io.fencegate.cluster.quorum.Confirmations;
-import java.util.concurrent.locks.LockSupport;
-import io.fencegate.codecs.idle.WakeSignal;
-import org.agrona.concurrent.IdleStrategy;
-import io.fencegate.transport.driver.SharedAgent;
-import java.util.concurrent.TimeUnit;
-import io.fencegate.transport.driver.DriverPoller;
-import io.fencegate.codecs.idle.WakeIdleStrategy;
-import java.util.function.UnaryOperator;
-import io.fencegate.cluster.config.NodeConfig;
-import io.fencegate.codecs.idle.ParkSignal;
-import io.fencegate.codecs.GatewayStreams;
-import java.util.function.BooleanSupplier;
-import org.agrona.ErrorHandler;
-import io.fencegate.codecs.idle.WorkCountIdleStrategy;
-import java.util.function.Supplier;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
@@ -23,6 +7,20 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.quorum.Confirmations;
+import io.fencegate.codecs.GatewayStreams;
+import io.fencegate.codecs.idle.WakeIdleStrategy;
+import io.fencegate.codecs.idle.WakeSignal;
+import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.transport.driver.DriverPoller;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.IdleStrategy;
 
 /**
  * Implements {@link IdlePolicy#WAKE}: each thread of a node sleeps until the previous stage has work for it.
@@ -84,7 +82,11 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
     WakingIdleStrategies(final NodeConfig config, final UnaryOperator<IdleStrategy> decorator) {
         super(config, decorator, WakeIdleStrategy.SLEEP_MAX_MS);
         hasPeers = config.members().size() > 1;
-        restMs = Math.max(1, Math.min(config.timings().heartbeatIntervalMs(), config.timings().heartbeatTimeoutMs() / SLEEPS_PER_TIMEOUT));
+        restMs = Math.max(
+                1,
+                Math.min(
+                        config.timings().heartbeatIntervalMs(),
+                        config.timings().heartbeatTimeoutMs() / SLEEPS_PER_TIMEOUT));
     }
 
     @Override
@@ -196,7 +198,8 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
         hasWorked = false;
 
         consensusSignal.watchSockets(true);
-        final boolean isReadable = consensusSignal.awaitSockets(workCount > 0 || driverWork > 0 && !isCalm ? 0 : sleepMs());
+        final boolean isReadable =
+                consensusSignal.awaitSockets(workCount > 0 || driverWork > 0 && !isCalm ? 0 : sleepMs());
         wasRung = consensusSignal.rearm();
         if (isReadable) {
             receive();

@@ -1,14 +1,14 @@
 package io.fencegate.jdbc.internal;
 
-import io.fencegate.client.error.NotReachableException;
-import java.sql.SQLTransientException;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.connection.RetainedLease;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.error.NotReachableException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
