@@ -121,7 +121,7 @@ class HostConditionsIT {
             mkdir memory
             touch -d @0 memory
             # Enough to start the media drivers, but not to serve, which takes about 10 MB.
-            FENCEGATE_JVM_ARGS='-Xms7m -Xmx7m' fencegate up --set "memory.directory=$PWD/memory" >&2 || echo $?
+            FENCEGATE_JVM_ARGS='-Xms7m -Xmx7m -XX:+UseSerialGC' fencegate up --set "memory.directory=$PWD/memory" >&2 || echo $?
             [ "$(stat -c %Y memory)" != 0 ] || echo 'the heap ran out before any shared memory was created'
             ls memory
             """));

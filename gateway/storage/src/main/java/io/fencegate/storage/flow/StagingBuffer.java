@@ -3,6 +3,7 @@ package io.fencegate.storage.flow;
 import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionState;
+import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -36,7 +37,8 @@ final class StagingBuffer {
     /** Gives the buffer to a session. A previous holder loses its parts. */
     void take(final Session session, final long nowNs) {
         if (buffer.capacity() == 0) {
-            buffer.wrap(new byte[AppendRecords.LENGTH_MAX]);
+            // On the heap, G1 would round it up to twice this length.
+            buffer.wrap(ByteBuffer.allocateDirect(AppendRecords.LENGTH_MAX));
         }
         holder = session;
         length = 0;
