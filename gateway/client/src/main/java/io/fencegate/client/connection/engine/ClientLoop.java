@@ -415,16 +415,21 @@ public final class ClientLoop {
                 } else {
                     source.poll();
                 }
-            } catch (final StackOverflowError overflow) {
-                // A caller may have had little stack left, and the client may be half updated.
-                isDamaged = true;
-                throw overflow;
             } catch (final Error error) {
-                throw noteError(error);
+                throw noteCallersError(error);
             } finally {
                 unlock(true);
             }
         }
+    }
+
+    /** A caller may have had little stack left, and the client may then be half updated. */
+    private Error noteCallersError(final Error error) {
+        if (error instanceof StackOverflowError) {
+            isDamaged = true;
+            return error;
+        }
+        return noteError(error);
     }
 
     private void run() {
@@ -663,11 +668,8 @@ public final class ClientLoop {
             lock();
             try {
                 return action.getAsLong();
-            } catch (final StackOverflowError overflow) {
-                isDamaged = true;
-                throw overflow;
             } catch (final Error error) {
-                throw noteError(error);
+                throw noteCallersError(error);
             } finally {
                 unlock(true);
             }
