@@ -157,6 +157,11 @@ class LineByHandTest {
                 turn();
                 return counters.get(GatewayCounter.SESSIONS) == 17;
             });
+            // Aeron connects a client's responses on other threads, possibly after the gateway has admitted it.
+            for (final WireClient client : silent) {
+                client.sendHello(1);
+                assertEquals("RequestRefused RECOVERING", reply(client).brief());
+            }
             skippedNs = 2 * DutyCycle.IDLE_AFTER_NS;
             turn();
             for (final WireClient client : silent) {
