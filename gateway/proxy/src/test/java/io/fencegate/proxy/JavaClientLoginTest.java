@@ -17,13 +17,16 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginRefusal;
 import io.fencegate.core.login.LoginVerifier;
+import io.fencegate.harness.TcpForwarder;
 import io.fencegate.proxy.engine.SecuredServers;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.TimeUnit;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whom a Java client and a proxy accept, on servers that require logins. */
 @Tag("jdk")
@@ -106,6 +110,35 @@ class JavaClientLoginTest {
             TestCertificate.write(login, "alice:" + SECRET);
             Await.until(() -> gate.failure().isEmpty());
             assertTrue(gate.mutex("late").write(new byte[1]).verdict().isSuccess());
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void theFirstTimedAcquireOfADistantBackgroundConnectionGetsAFreeLock() throws Exception {
+        final String url = proxy.distantUrl(ALICE, Duration.ofMillis(400), Long.MAX_VALUE) + "&timeout=1m";
+        try (FencegateConnection gate = FencegateConnection.connectInBackground(url)) {
+            assertTrue(gate.lock("distant").tryLock(0, TimeUnit.SECONDS));
+            gate.lock("distant").unlock();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHolderReconnectsAlthoughItsCaFileHasBecomeUnusable(final boolean isDeleted) throws Exception {
+        final Path ca = Files.copy(proxy.pem(), directory.resolve("ca-" + isDeleted));
+        try (TcpForwarder link = new TcpForwarder(proxy.port());
+                FencegateConnection gate = FencegateConnection.connect(
+                        "fencegate+tls://" + ALICE + "127.0.0.1:" + link.port() + "?ca=" + ca);
+                HeldLock held = gate.mutex("renewed-ca").acquire()) {
+            if (isDeleted) {
+                Files.delete(ca);
+            } else {
+                Files.writeString(ca, "");
+            }
+            link.breakAndForwardTo(proxy.port());
+
+            assertTrue(held.write(new byte[1]).verdict().isSuccess());
         }
     }
 

@@ -71,6 +71,11 @@ public final class TlsProxy implements AutoCloseable {
         }
     }
 
+    /** Returns the file that the URLs name as {@code ca}. */
+    Path pem() {
+        return pem;
+    }
+
     int port() {
         return proxy.address().getPort();
     }

@@ -51,6 +51,7 @@ final class ProxySearch {
     private final SocketWait sleeper;
 
     private NameLookups names = NameLookups.SYSTEM;
+    private TlsFiles tlsFiles;
     private int index;
     private SSLContext tls;
     private byte[] secret;
@@ -83,6 +84,7 @@ final class ProxySearch {
         this.loadDelayNs = loadDelayNs;
         this.sleeper = sleeper;
         this.addresses = addresses;
+        this.tlsFiles = new TlsFiles(addresses);
         this.login = login;
         this.index = first;
         this.expected = expected;
@@ -92,6 +94,12 @@ final class ProxySearch {
     /** Replaces the name service of a search that has not started. */
     ProxySearch resolveWith(final NameLookups lookups) {
         names = lookups;
+        return this;
+    }
+
+    /** Lets a search that has not started fall back on the files' content in earlier searches. */
+    ProxySearch secureWith(final TlsFiles files) {
+        tlsFiles = files;
         return this;
     }
 
@@ -183,7 +191,7 @@ final class ProxySearch {
     }
 
     private void tryProxies() {
-        tls = addresses.hasTls() ? TlsContexts.of(addresses) : null;
+        tls = tlsFiles.next();
         secret = login.secrets().next();
         final int count = addresses.proxies().size();
         final Queue<Candidate> untried = new ArrayDeque<>();

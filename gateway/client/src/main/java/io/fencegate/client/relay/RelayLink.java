@@ -57,6 +57,7 @@ public final class RelayLink implements AutoCloseable {
     private final SocketWait sleeper;
     private final ProxyAddresses addresses;
     private final ProxyAddresses searchOrder;
+    private final TlsFiles tlsFiles;
     private final ProxyChoice choice;
     private final Login login;
 
@@ -106,6 +107,7 @@ public final class RelayLink implements AutoCloseable {
         this.sleeper = sleeper;
         this.addresses = addresses;
         this.searchOrder = addresses.inSearchOrder();
+        this.tlsFiles = new TlsFiles(addresses);
         this.login = login;
         this.choice = choice;
     }
@@ -314,6 +316,7 @@ public final class RelayLink implements AutoCloseable {
         isReturning = proxies != searchOrder;
         final long nowNs = System.nanoTime();
         search = new ProxySearch(proxies, login, first, memberCounts(), stepTimeoutNs, loadDelayNs(), sleeper)
+                .secureWith(tlsFiles)
                 .start(nowNs + Math.min(plan.untilRenewalNs(nowNs), isIdle ? Heartbeats.IDLE_INTERVAL_NS : 0));
     }
 

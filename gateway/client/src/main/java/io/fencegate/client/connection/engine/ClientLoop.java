@@ -82,6 +82,7 @@ public final class ClientLoop {
     private boolean hadClientWork;
     private boolean hadCallbacks;
     private long cycledNs = System.nanoTime();
+    private volatile long startedNs = System.nanoTime();
     private volatile boolean isClosed;
     private volatile Throwable failure;
 
@@ -129,6 +130,18 @@ public final class ClientLoop {
                 throw timedOut(server, resource);
             }
         }
+    }
+
+    /**
+     * Returns since when the servers can have been silent for a call that began at {@code startNs}. A background
+     * connection's first attempt does not count, because the link's delay is not known until it ends.
+     */
+    long silentSinceNs(final long startNs) {
+        final long nowNs = System.nanoTime();
+        if (!started.isDone() && source.connectFailure() == null && nowNs - startedNs < timeoutNs) {
+            return nowNs;
+        }
+        return startedNs - startNs > 0 ? startedNs : startNs;
     }
 
     /** Returns the refusal that keeps a background connection from its first client, or null. Calls fail with it. */
@@ -474,6 +487,9 @@ public final class ClientLoop {
         directDelay = connected.directDelay();
         client = connected;
         hasConnected |= !isReconnecting;
+        if (!started.isDone()) {
+            startedNs = System.nanoTime();
+        }
         started.complete(null);
     }
 

@@ -103,7 +103,7 @@ public final class LockTable implements Task {
 
     /** Returns the time until the next check, or ends the wait if the servers were silent for the grace period. */
     private long checkGrace(final Waiter waiter, final long startNs) {
-        final long silentNs = System.nanoTime() - waiter.slot.progressNs(waiter, startNs);
+        final long silentNs = System.nanoTime() - waiter.slot.progressNs(waiter, loop.silentSinceNs(startNs));
         final long leftNs = graceNs(waiter) + loop.exchangeDelayNs() - silentNs;
         if (leftNs <= 0) {
             updateIfWaiting(waiter, LockSlot::giveUp);
