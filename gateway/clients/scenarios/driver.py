@@ -68,6 +68,9 @@ class Sync:
     def connect(self, url: str) -> None:
         self.gate = fencegate.connect(url)
 
+    def create(self, url: str) -> None:
+        self.gate = fencegate.Gate(url)
+
     def lock(self, name: str, **options: Any) -> str:
         held = self.locks[name] = self.gate.lock(name, **options)
         held.on_lost(lambda loss: report({"id": f"lost {name}", "result": loss.verdict}))
@@ -226,6 +229,9 @@ class Async:
     async def connect(self, url: str) -> None:
         self.context = fencegate.asyncio.connect(url)
         self.gate = await self.context.__aenter__()
+
+    async def create(self, url: str) -> None:
+        self.gate = fencegate.asyncio.Gate(url)
 
     async def lock(self, name: str, **options: Any) -> str:
         held = self.locks[name] = await self.gate.acquire(name, **options)

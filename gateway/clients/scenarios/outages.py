@@ -1,6 +1,6 @@
 """Scenarios in which the servers are out of reach, or a lock ends without its holder."""
 
-from harness import TTL, Run, equal, scenario
+from harness import TTL, Run, equal, heavy_scenario, scenario
 
 
 @scenario
@@ -65,3 +65,14 @@ def slow_link(run: Run) -> None:
     equal(client.call("write", run.name, payloads=payloads), 0)
     equal(client.payloads(run.name), payloads)
     equal((relay.commands[b"FG.APPEND"], client.call("is_held", run.name)), (1, True))
+
+
+@heavy_scenario
+def first_timed_acquire_over_a_long_link(run: Run) -> None:
+    """The login and the acquire each take longer than the wait and its extra second."""
+    relay, servers, client = run.relay(), run.servers, run.client("")
+    relay.delays = dict.fromkeys((b"AUTH", b"FG.MULTIPLEX", b"FG.ACQUIRE"), 0.7)
+    files = f"ca={servers.certificate}&credentials={servers.login}"
+    client.call("create", url=f"fencegate+tls://127.0.0.1:{relay.open_distant_port(0.4)}?{files}")
+    client.call("lock", run.name, timeout=0.01)
+    equal(relay.commands[b"AUTH"], 1)

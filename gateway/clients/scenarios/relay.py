@@ -4,6 +4,7 @@ import asyncio
 import ssl
 import threading
 from collections import Counter
+from collections.abc import Awaitable, Callable
 from concurrent.futures import Future
 from contextlib import suppress
 from typing import Any
@@ -11,6 +12,7 @@ from typing import Any
 from servers import Servers
 
 CHUNK_LENGTH = 16 * 1024
+Handler = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]]
 
 
 async def read_value(stream: asyncio.StreamReader) -> tuple[Any, bytes]:
@@ -47,10 +49,15 @@ class Relay:
         self.delayed_replies: list[bytes] = []
         self.connections: list[asyncio.StreamWriter] = []
 
+        self._listeners: list[asyncio.Server] = []
         self._stopped = asyncio.Event()
         port: Future[int] = Future()
         threading.Thread(target=asyncio.run, args=(self._serve(port),), daemon=True).start()
         self.port = port.result()
+
+    def open_distant_port(self, round_trip: float) -> int:
+        """Returns another port, which always has TLS, at the end of a link with that round trip."""
+        return asyncio.run_coroutine_threadsafe(self._serve_distant(round_trip), self._loop).result()
 
     def close(self) -> None:
         self.flowing.set()
@@ -64,12 +71,32 @@ class Relay:
 
     async def _serve(self, port: Future[int]) -> None:
         self._loop = asyncio.get_running_loop()
+        port.set_result(await self._listen(self._forward, has_tls=self.servers.has_tls))
+        await self._stopped.wait()
+        for server in self._listeners:
+            server.close()
+
+    async def _listen(self, handler: Handler, *, has_tls: bool) -> int:
         tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
         tls.load_cert_chain(self.servers.certificate, self.servers.key)
-        server = await asyncio.start_server(self._forward, "127.0.0.1", 0, ssl=tls if self.servers.has_tls else None)
-        port.set_result(server.sockets[0].getsockname()[1])
-        await self._stopped.wait()
-        server.close()
+        server = await asyncio.start_server(handler, "127.0.0.1", 0, ssl=tls if has_tls else None)
+        self._listeners.append(server)
+        return int(server.sockets[0].getsockname()[1])
+
+    async def _serve_distant(self, round_trip: float) -> int:
+        near_port = await self._listen(self._forward, has_tls=True)
+
+        async def delay(source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> None:
+            while data := await source.read(CHUNK_LENGTH):
+                self._loop.call_later(round_trip / 2, write, sink, data)
+            self._loop.call_later(round_trip / 2, sink.close)
+
+        async def link(requests: asyncio.StreamReader, client: asyncio.StreamWriter) -> None:
+            with suppress(OSError, asyncio.CancelledError):
+                replies, near = await asyncio.open_connection("127.0.0.1", near_port)
+                await asyncio.gather(delay(requests, near), delay(replies, client))
+
+        return await self._listen(link, has_tls=False)
 
     async def _forward(self, requests: asyncio.StreamReader, client: asyncio.StreamWriter) -> None:
         self.connections.append(client)

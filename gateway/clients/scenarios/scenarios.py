@@ -5,6 +5,7 @@ import re
 import ssl
 import subprocess
 import sys
+import textwrap
 import time
 from pathlib import Path
 from urllib.parse import quote
@@ -285,6 +286,18 @@ def tls_and_logins(run: Run) -> None:
     joined.write_text((key.read_text().strip() + certificate.read_text()).replace("\n", " "), "utf-16")
     truncated.write_text(certificate.read_text() + certificate.read_text()[:100])
     client.call("connect", url=f"fencegate+tls://{login}127.0.0.1:{port}?ca={joined}&cert={joined}")
+    commented = servers.directory / f"{run.kind}.commented"
+    commented.write_text(textwrap.indent(certificate.read_text(), "# ") + certificate.read_text())
+    client.call("connect", url=f"fencegate+tls://{login}127.0.0.1:{port}?ca={commented}&{identity}")
+    cluster_secret = servers.directory / f"{run.kind}.secret"
+    cluster_secret.write_text("fencegate-secret 1\nkey 00\n")
+    for url, advice in {
+        f"tcp://{login}127.0.0.1:{port}?timeout=3s": "needs fencegate+tls://",
+        f"tcp://127.0.0.1:{port}?credentials={cluster_secret}": "a cluster's secret file",
+        anonymous: "Add credentials=FILE",
+    }.items():
+        client.error("connect", url=f"fencegate+{url}")
+        assert advice in client.last_message, client.last_message
     for url, error in {
         f"tls://{login}127.0.0.1:{port}?{identity}&timeout=1s": "Unreachable",
         f"tls://{login}localhost:{port}?ca={certificate}&{identity}&timeout=1s": "Unreachable",

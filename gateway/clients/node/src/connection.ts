@@ -35,6 +35,8 @@ export class Connection {
   mode: "multiplexed" | "serial" | undefined;
   /** When the handshake or a long transfer last advanced. */
   progressAt = 0;
+  /** During the handshake, the time of its longest step so far. The next step gets twice that on top. */
+  stepMs = 0;
   readonly secret: string | undefined;
 
   readonly #endpoint: Endpoint;
@@ -48,6 +50,7 @@ export class Connection {
   #unansweredBytes = 0;
   #roundTripMs = ROUND_TRIP_MAX_MS;
   #receivedAt = now();
+  #isConnected = false;
   #isLoggedIn = false;
   #isDraining = false;
   #hasHeartbeat = false;
@@ -60,11 +63,15 @@ export class Connection {
     this.secret = login?.nextSecret();
     // By default, Node gives up on each but the last address of a name after 250 ms.
     const options = { host, port, autoSelectFamilyAttemptTimeout: ROUND_TRIP_MAX_MS };
+    this.progressAt = now();
     this.#socket = tls ? connectTls({ ...options, ...tls.nextOptions(host) }) : connectTcp(options);
     this.#socket
       .unref()
       .on("lookup", () => (this.progressAt = now()))
-      .on("connect", () => (this.progressAt = now()))
+      .on("connect", () => {
+        this.#isConnected = true;
+        this.#onHandshakeStep();
+      })
       .on(tls ? "secureConnect" : "connect", this.#sendHandshake.bind(this))
       .on("data", this.#onData.bind(this))
       .on("error", this.#onError.bind(this))
@@ -197,8 +204,13 @@ export class Connection {
     }
   }
 
-  #sendHandshake(): void {
+  #onHandshakeStep(): void {
+    this.stepMs = Math.min(Math.max(this.stepMs, now() - this.progressAt), ROUND_TRIP_MAX_MS);
     this.progressAt = now();
+  }
+
+  #sendHandshake(): void {
+    this.#onHandshakeStep();
     const { login, tls } = this.#endpoint;
     if (tls) {
       tls.hasTrusted = true;
@@ -258,6 +270,7 @@ export class Connection {
       this.#endpoint.login?.onAccepted(this.secret);
     } else {
       this.mode = isSerial ? "serial" : "multiplexed";
+      this.stepMs = 0;
       this.#roundTripMs = Math.min(this.#roundTripMs, now() - this.progressAt);
       for (const settle of this.#waiting.values()) {
         settle(undefined);
@@ -266,7 +279,18 @@ export class Connection {
   }
 
   #noReply(cause: string): FencegateError {
-    const detail = `No reply from the proxy: host=${this.#endpoint.host} port=${this.#endpoint.port} cause=${cause}`;
+    const { host, port } = this.#endpoint;
+    const detail = `No reply from the proxy${this.#schemeAdvice(cause)}: host=${host} port=${port} cause=${cause}`;
     return this.mode ? new InDoubtError("IN_DOUBT", detail) : new UnreachableError("UNREACHABLE", detail);
+  }
+
+  /** Either side closes the connection if only the other uses TLS. */
+  #schemeAdvice(cause: string): string {
+    if (this.mode || !this.#isConnected || cause === "timeout") {
+      return "";
+    }
+    return this.#endpoint.tls
+      ? " (one without TLS needs fencegate+tcp://, and one with proxy.tls.client.ca needs cert and key)"
+      : " (one with TLS needs fencegate+tls://)";
   }
 }

@@ -74,6 +74,9 @@ export function errorOf(reply: string): FencegateError {
   if (verdict === "ERR") {
     return new FencegateError(verdict, `${detail}. Check that this is a Fencegate proxy, and not an older one.`);
   }
+  if (verdict === "NOAUTH") {
+    return new LoginRefusedError(verdict, "The proxy requires a login. Add credentials=FILE to the URL.");
+  }
   const kind = CLASSES.find(([, verdicts]) => verdicts.test(verdict))?.[0] ?? FencegateError;
   return new kind(verdict, detail);
 }

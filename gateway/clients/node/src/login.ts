@@ -83,6 +83,10 @@ function parse(file: TextFile): [name: string, secret: string] {
     .split("\n")
     .map((line) => line.trim())
     .filter((line) => line && !line.startsWith("#"));
+  if (lines[0]?.startsWith("fencegate-secret ")) {
+    const advice = "give a client the file from fencegate credentials FILE add NAME --client LOGIN";
+    throw unusable(file, `is a cluster's secret file, which only servers and operators may have; ${advice}`);
+  }
   const [, name, secret] = /^([^:\p{Cc}\uFFFD]*):([^\p{Cc}\uFFFD]*)$/u.exec(lines.join("\n")) ?? [];
   if (name === undefined || secret === undefined) {
     throw unusable(file, "must be UTF-8 or UTF-16, with one line of the form name:secret");

@@ -8,6 +8,7 @@ interface Block {
 }
 
 const BLOCK = /-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \1-----/gs;
+const COMMENT = /^[ \t]*#.*/gm;
 const MARKER = /--(BEGIN|END) /g;
 
 /** Returns each certificate in the form that OpenSSL writes. */
@@ -43,8 +44,9 @@ export function privateKeyOf(file: TextFile): KeyObject {
 }
 
 function blocksOf(file: TextFile): Block[] {
-  const blocks = Array.from(file.text.matchAll(BLOCK), ([, label = "", body = ""]) => ({ label, body }));
-  if ((file.text.match(MARKER)?.length ?? 0) !== 2 * blocks.length) {
+  const text = file.text.replace(COMMENT, "");
+  const blocks = Array.from(text.matchAll(BLOCK), ([, label = "", body = ""]) => ({ label, body }));
+  if ((text.match(MARKER)?.length ?? 0) !== 2 * blocks.length) {
     throw unusable(file, "has a PEM block without its BEGIN or END line");
   }
   return blocks;

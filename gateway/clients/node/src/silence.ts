@@ -21,7 +21,7 @@ export class SilenceTimer {
   #wasBlocked = false;
 
   constructor(
-    private readonly connection: { readonly progressAt: number },
+    private readonly connection: { readonly progressAt: number; readonly stepMs: number },
     limit: SilenceLimit,
     private readonly onSilence: () => void,
   ) {
@@ -37,7 +37,8 @@ export class SilenceTimer {
 
   /** The time of the probe, and after that the time to fire. */
   get #nextStepAt(): number {
-    return Math.max(this.#startedAt, this.connection.progressAt) + this.#timeoutMs - (this.#extension?.ms ?? 0) / 3;
+    const { progressAt, stepMs } = this.connection;
+    return Math.max(this.#startedAt, progressAt) + 2 * stepMs + this.#timeoutMs - (this.#extension?.ms ?? 0) / 3;
   }
 
   #checkAt(time: number): void {

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
-import { connect, FencegateError } from "fencegate";
+import { connect, FencegateError, Gate } from "fencegate";
 
 const locks = new Map();
 const finishes = new Map();
@@ -21,6 +21,9 @@ const concurrently = async (name, tasks, task) =>
 const operations = {
   async connect({ url }) {
     gate = await connect((gateUrl = url));
+  },
+  create({ url }) {
+    gate = new Gate((gateUrl = url));
   },
   async lock({ name, ttl, timeout, cancel_after, minimum_hold, renew }) {
     const signal = cancel_after === undefined ? undefined : AbortSignal.timeout(cancel_after * 1000);

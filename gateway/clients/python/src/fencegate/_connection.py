@@ -33,7 +33,7 @@ class Connection:
         self.received_at = monotonic()
         self.backlog_length = 0  # Of the requests without a reply that a slow link may still be carrying.
         self.backlog_moved_at = 0.0
-        self.round_trip = 0.0  # Of the handshake's last step.
+        self.round_trip = 0.0  # Of the handshake's longest step.
         self.long_block_end = 0.0  # Until then, a live proxy may be silent.
         self.has_heartbeat = False
         self.users = 0
@@ -89,7 +89,15 @@ class Connection:
         if isinstance(cause, ssl.SSLCertVerificationError):
             reason = getattr(cause, "verify_message", cause.args[0]).rstrip(".")
             return f"The proxy's certificate is refused: {reason}. Check the URL's host and ca: {address}"
-        return f"No reply from the proxy: {address} cause={cause}"
+        return f"No reply from the proxy{self._scheme_advice(cause)}: {address} cause={cause}"
+
+    def _scheme_advice(self, cause: object) -> str:
+        """Either side closes the connection if only the other uses TLS."""
+        if self.settled.is_set or not self._socket or cause == "timeout":
+            return ""
+        if self._tls:
+            return " (one without TLS needs fencegate+tcp://, and one with proxy.tls.client.ca needs cert and key)"
+        return " (one with TLS needs fencegate+tls://)"
 
     def close(self, cause: object = "closed by the client") -> None:
         self._fail(Unreachable("UNREACHABLE", self.describe(cause)))
@@ -166,6 +174,8 @@ class Connection:
 
     def _receive(self) -> None:
         data = self._socket.recv(_READ_LENGTH) if self._socket else b""
+        if not self.settled.is_set:
+            self.round_trip = max(self.round_trip, monotonic() - self.received_at)
         plain = self._tls.decrypt(data) if self._tls else data
         for value in self.parser.feed(plain):
             if self.settled.is_set:
@@ -178,7 +188,6 @@ class Connection:
             self.received_at = monotonic()
 
     def _on_handshake_reply(self, value: Any) -> None:
-        self.round_trip = max(self.round_trip, monotonic() - self.received_at)
         if isinstance(value, FencegateError) and (self._is_logging_in or value.verdict != "ERR"):
             self._fail(self._on_login_refused(value) if isinstance(value, LoginRefused) else value)
         elif self._is_logging_in and self._settings.login:

@@ -41,7 +41,7 @@ class Lease:
         self._pid = os.getpid()
         self._loss: tuple[str, str] | None = None
         self._listeners: list[Callable[[LockLost], object]] = [_log_loss]
-        self._renewal_failure = "none"
+        self._renewal_failure = "none; the process may have been paused, or one call may have held the GIL"
 
     @property
     def is_inherited(self) -> bool:

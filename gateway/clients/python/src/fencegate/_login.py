@@ -63,6 +63,11 @@ class Login:
 def _parse(file: TextFile) -> tuple[str, str]:
     lines = [line.strip() for line in file.read().split("\n")]
     lines = [line for line in lines if line and not line.startswith("#")]
+    if lines and lines[0].startswith("fencegate-secret "):
+        raise ValueError(
+            f"This is a cluster's secret file, which only servers and operators may have: file={file.path}."
+            " Give a client the file from fencegate credentials FILE add NAME --client LOGIN."
+        )
     if len(lines) != 1 or ":" not in lines[0] or _UNUSABLE.search(lines[0]):
         raise ValueError(f"A credentials file must be UTF-8, with one line of the form name:secret: file={file.path}")
     name, _, secret = lines[0].partition(":")

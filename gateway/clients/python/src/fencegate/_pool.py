@@ -190,7 +190,8 @@ def _await_handshake(connection: Connection, attempt: float, deadline: float) ->
     start = monotonic()
     while not connection.settled.is_set:
         if connection.received_at > start:  # A handshake that makes progress may outlast the deadline.
-            deadline = max(deadline, connection.received_at + _ROUND_TRIP_MAX)
+            round_trip = min(connection.round_trip, _ROUND_TRIP_MAX)
+            deadline = max(deadline, connection.received_at + 2 * round_trip + _ROUND_TRIP_MAX)
         end = max(min(max(start, connection.received_at) + attempt, deadline), start + _ATTEMPT_MIN)
         if monotonic() >= end:
             return Unreachable("UNREACHABLE", connection.describe("timeout"))
@@ -200,7 +201,8 @@ def _await_handshake(connection: Connection, attempt: float, deadline: float) ->
 
 def _await_reply(connection: Connection, reply: Reply, attempt: float, block: float, deadline: float) -> Operation[Any]:
     now = monotonic()
-    timeout = max(min(attempt + block, deadline - now), min(2 * connection.round_trip, _ROUND_TRIP_MAX), _ATTEMPT_MIN)
+    link_time = min(2 * connection.round_trip, 2 * _ROUND_TRIP_MAX, max(attempt, _ROUND_TRIP_MAX))
+    timeout = max(min(attempt + block, deadline - now), link_time, _ATTEMPT_MIN)
     # A repeat would wait for slow commits again. Time for one attempt at the next proxy always remains.
     extension = max(min(attempt, deadline - now - timeout - attempt), 0)
     is_behind_backlog = _sending_time(connection) == _SENDING_TIME_MAX

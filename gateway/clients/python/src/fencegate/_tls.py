@@ -16,6 +16,7 @@ from ._native import log
 _PEM_LENGTH_MAX = 4 << 20
 _RECORD_LENGTH = 16 * 1024
 _DER_STARTS = (b"\x30\x81", b"\x30\x82")
+_COMMENT = re.compile(r"^[ \t]*#.*", re.MULTILINE)
 _BLOCK = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----((?:(?!-----).)*)-----END \1-----", re.DOTALL)
 
 
@@ -131,6 +132,7 @@ class Tls:
 
 def _blocks(text: str, kind: str) -> str:
     """Returns the blocks of one kind in strict PEM. OpenSSL would skip one that is indented or joined to another."""
+    text = _COMMENT.sub("", text)
     blocks = _BLOCK.findall(text.replace("\\r", "").replace("\\n", "\n"))
     if not len(blocks) == text.count("-----BEGIN ") == text.count("-----END "):
         raise ValueError("a PEM block lacks its BEGIN or END line")
