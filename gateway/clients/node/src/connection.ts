@@ -5,6 +5,7 @@ import { connect as connectTls, type TLSSocket } from "node:tls";
 import { FencegateError, hasVerdict, InDoubtError, UnreachableError, UntrustedProxyError } from "./errors.js";
 import { BLOCK_MS } from "./lanes.js";
 import type { Login } from "./login.js";
+import { sharedLookup } from "./lookup.js";
 import { encode, ReplyParser, type Words } from "./resp.js";
 import { now } from "./runtime.js";
 import { type SilenceLimit, SilenceTimer } from "./silence.js";
@@ -62,7 +63,7 @@ export class Connection {
     const { host, port, login, tls } = endpoint;
     this.secret = login?.nextSecret();
     // By default, Node gives up on each but the last address of a name after 250 ms.
-    const options = { host, port, autoSelectFamilyAttemptTimeout: ROUND_TRIP_MAX_MS };
+    const options = { host, port, lookup: sharedLookup, autoSelectFamilyAttemptTimeout: ROUND_TRIP_MAX_MS };
     this.progressAt = now();
     this.#socket = tls ? connectTls({ ...options, ...tls.nextOptions(host) }) : connectTcp(options);
     this.#socket

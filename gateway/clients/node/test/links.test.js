@@ -1,5 +1,6 @@
 // Links and proxies that the scenarios' real servers cannot play.
 import assert from "node:assert/strict";
+import dns from "node:dns";
 import { once } from "node:events";
 import { describe, test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
@@ -100,6 +101,23 @@ describe("a gate", { concurrency: true, timeout: 60_000 }, () => {
     const gate = gateOf(context, [await startProxy(context, { replyTo, deliver })], "3s");
     assert.equal(String(await gate.last("a")), "sl\r\now");
   });
+});
+
+test("a name whose lookup hangs keeps no gate from the next proxy", async (context) => {
+  const { lookup } = dns;
+  let hanging = 0;
+  // Node runs two lookups at a time, and queues the others.
+  context.mock.method(dns, "lookup", (host, ...rest) => {
+    if (host === "hanging") {
+      hanging++;
+    } else if (hanging < 2) {
+      lookup("127.0.0.1", ...rest);
+    }
+  });
+  const { port } = await startProxy(context);
+  const proxies = [{ host: `hanging:${port}` }, { host: `healthy:${port}` }];
+  await Promise.all([1, 2, 3].map(() => gateOf(context, proxies).ping()));
+  assert.equal(hanging, 1);
 });
 
 // Its load would disturb the timing of the tests above.
