@@ -5,9 +5,14 @@ type Listener = (reason: unknown) => void;
 /** All calls share one listener on a signal, because adding one takes time in proportion to their number. */
 const subscriptions = new WeakMap<AbortSignal, Set<Listener>>();
 
+interface KeepAlive {
+  readonly timer: NodeJS.Timeout;
+  readonly startedBy: typeof setInterval;
+  races: number;
+}
+
 /** All races share one timer that keeps the process alive, because starting one is slow. It ends once it is unused. */
-let keepAlive: NodeJS.Timeout | undefined;
-let races = 0;
+let keepAlive: KeepAlive | undefined;
 const KEEP_ALIVE_CHECK_MS = 1000;
 
 /** Ends a call when any of its signals aborts. Unlike `AbortSignal.any`, it leaves nothing on a long-lived signal. */
@@ -29,8 +34,10 @@ export class Cancellation {
    * do not, so work that nobody awaits delays no exit.
    */
   async race<T>(work: Promise<T>): Promise<T> {
-    const timer = (keepAlive ??= setInterval(endKeepAliveIfUnused, KEEP_ALIVE_CHECK_MS)).ref();
-    races++;
+    // A test's fake timer keeps nothing alive and may never fire, so it is not used once the fakes are gone.
+    const alive = (keepAlive = keepAlive?.startedBy === setInterval ? keepAlive : startKeepAlive());
+    alive.timer.ref();
+    alive.races++;
     let unsubscribes: (() => void)[] = [];
     try {
       return await new Promise((resolve, reject) => {
@@ -39,8 +46,8 @@ export class Cancellation {
         unsubscribes = this.#signals.map((signal) => subscribe(signal, reject));
       });
     } finally {
-      if (--races === 0) {
-        timer.unref();
+      if (--alive.races === 0) {
+        alive.timer.unref();
       }
       for (const unsubscribe of unsubscribes) {
         unsubscribe();
@@ -49,11 +56,16 @@ export class Cancellation {
   }
 }
 
-function endKeepAliveIfUnused(): void {
-  if (races === 0) {
-    clearInterval(keepAlive);
-    keepAlive = undefined;
-  }
+function startKeepAlive(): KeepAlive {
+  const stop = clearInterval;
+  const endIfUnused = (): void => {
+    if (started.races === 0) {
+      stop(started.timer);
+      keepAlive = keepAlive === started ? undefined : keepAlive;
+    }
+  };
+  const started = { timer: setInterval(endIfUnused, KEEP_ALIVE_CHECK_MS), startedBy: setInterval, races: 0 };
+  return started;
 }
 
 function subscribe(signal: AbortSignal, listener: Listener): () => void {

@@ -1,10 +1,12 @@
 // How the package behaves in its host process.
 import assert from "node:assert/strict";
 import { createHook } from "node:async_hooks";
+import { execFile } from "node:child_process";
 import { getEventListeners, once } from "node:events";
 import { createRequire } from "node:module";
 import { test } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { promisify } from "node:util";
 import * as imported from "../dist/index.js";
 import { startProxy } from "./fake-proxy.js";
 
@@ -54,6 +56,22 @@ test("a cycle takes three commands, with a timer for each and two for the lease"
   await gate.close();
   assert.equal(proxy.commands.length, 300);
   assert.equal(Math.round(timers / 100), 5);
+});
+
+test("a call keeps the process alive after an earlier one has run with fake timers", async (context) => {
+  const program = `
+    import { mock } from "node:test";
+    import { Gate } from "${new URL("../dist/index.js", import.meta.url)}";
+    const gate = new Gate("fencegate+tcp://${(await startProxy(context)).host}");
+    mock.timers.enable({ apis: ["setInterval"] });
+    const running = setTimeout(() => {}, 60_000);
+    await gate.ping();
+    clearTimeout(running);
+    mock.timers.reset();
+    await gate.ping();
+    console.log("replied");`;
+  const { stdout } = await promisify(execFile)(process.execPath, ["--input-type=module", "--eval", program]);
+  assert.match(stdout, /replied/);
 });
 
 test("closing releases the lock of withLock only after its job, which then fails", async (context) => {
