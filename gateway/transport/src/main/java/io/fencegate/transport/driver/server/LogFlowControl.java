@@ -1,5 +1,6 @@
 package io.fencegate.transport.driver.server;
 
+import io.aeron.driver.Configuration;
 import io.aeron.driver.MaxMulticastFlowControl;
 import io.aeron.driver.MediaDriver;
 import io.aeron.logbuffer.LogBufferDescriptor;
@@ -26,7 +27,6 @@ public final class LogFlowControl extends MaxMulticastFlowControl {
     private static final int FOLLOWERS_MAX = 8;
 
     private final Follower[] followers = new Follower[FOLLOWERS_MAX];
-    private final int mtuLength;
     private long fastestLimit;
     private long waitedNs;
     private long checkedNs;
@@ -39,15 +39,13 @@ public final class LogFlowControl extends MaxMulticastFlowControl {
         boolean isAwaited;
     }
 
-    LogFlowControl(final int mtuLength) {
-        this.mtuLength = mtuLength;
+    LogFlowControl() {
         Arrays.setAll(followers, any -> new Follower());
     }
 
     /** Installs it in the context of a node's driver, whose only stream with several receivers is the log. */
     public static void install(final MediaDriver.Context context) {
-        context.multicastFlowControlSupplier(
-                (channel, streamId, registrationId) -> new LogFlowControl(context.mtuLength()));
+        context.multicastFlowControlSupplier((channel, streamId, registrationId) -> new LogFlowControl());
     }
 
     @Override
@@ -80,7 +78,8 @@ public final class LogFlowControl extends MaxMulticastFlowControl {
         }
         checkedNs = nowNs;
         final long limit = senderLimit < fastestLimit ? limit(senderLimit, nowNs) : senderLimit;
-        isWaiting = limit < fastestLimit && limit - senderPosition < mtuLength;
+        // The next frame can be longer than this driver's MTU, because a log keeps the MTU with which it was created.
+        isWaiting = limit < fastestLimit && limit - senderPosition < Configuration.MAX_UDP_PAYLOAD_LENGTH;
         return limit;
     }
 

@@ -16,7 +16,7 @@ class LogFlowControlTest {
     private static final int FAST = 1;
     private static final int SLOW = 2;
 
-    private final LogFlowControl control = new LogFlowControl(1408);
+    private final LogFlowControl control = new LogFlowControl();
     private long nowNs;
     private long limit;
 
@@ -49,6 +49,19 @@ class LogFlowControlTest {
         sendFor(300);
         report(FAST, 3 * STEP);
         assertEquals(3 * STEP + WINDOW, limit);
+    }
+
+    /** A log keeps the MTU with which it was created, whatever the leader's setting is now. */
+    @Test
+    void aStuckFollowerIsLeftBehindIfAJumboFrameDoesNotFitTheRestOfTheWindow() {
+        final long senderPosition = WINDOW - 8000;
+        report(FAST, STEP);
+        for (int i = 0; i < 10; i++) {
+            report(SLOW, 0);
+            nowNs += LogFlowControl.WAIT_MAX_NS / 5;
+            limit = control.onIdle(nowNs, limit, senderPosition, false);
+        }
+        assertEquals(STEP + WINDOW, limit);
     }
 
     @Test
