@@ -64,7 +64,7 @@ final class DatagramSplitter {
         }
         data.wrap(buffer, start, end - start);
         final int repeated = ends.overlap(data);
-        return repeated >= HEADER_LENGTH && repeated < end - start ? start + repeated : end;
+        return repeated >= HEADER_LENGTH && repeated <= end - start - HEADER_LENGTH ? start + repeated : end;
     }
 
     /** Returns where consecutive frames end. After a false length, or before less than a header, that is the end of the buffer. */

@@ -27,6 +27,14 @@ class DatagramSplitterTest {
     }
 
     @Test
+    void aFalseTermOffsetLeavesNoPartShorterThanAHeader() {
+        ends.add(data(0), 64);
+        length = 0;
+        data(8);
+        assertEquals(List.of(64), parts());
+    }
+
+    @Test
     void consecutiveFramesStayTogetherUpToTheirPadding() {
         data(0);
         data(64).frameLength(50);
