@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -383,6 +384,7 @@ class LauncherTest {
                     -XX:SharedArchiveFile=*/archive) echo classes >"${a#*=}" ;;
                     *) printf '<%%s>\\n' "$a" ;;
                 esac; done""".formatted(gate, cache));
+        limitMemory("0::/a/b", "a/memory.max", 2L << 30);
 
         assertEquals(0, launch(List.of("gateway"), variables).exitCode());
         assertFalse(Files.exists(cache));
@@ -395,6 +397,23 @@ class LauncherTest {
         Await.slowlyUntil(
                 () -> String.join(" ", cache.toFile().list()).matches("[-\\d]+-8"), () -> "no archive in " + cache);
         assertTrue(launch(List.of("gateway"), variables).out().contains("-XX:SharedArchiveFile=" + cache));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0::/a/b, a/b/memory.max",
+        "0::/a/b, a/memory.max",
+        "0::/, memory.max",
+        "4:memory:/a, memory/a/memory.limit_in_bytes"
+    })
+    void aHostCreatesNoClassDataUnderATightMemoryLimit(final String group, final String file) throws Exception {
+        final Path cache = directory.resolve("cache");
+        limitMemory(group, file, 512 << 20);
+
+        final Run run = launch(List.of("server"), Map.of("FENCEGATE_CACHE", cache.toString()));
+
+        assertEquals(0, run.exitCode(), run.err());
+        assertFalse(Files.exists(cache));
     }
 
     @Test
@@ -414,6 +433,18 @@ class LauncherTest {
         final Run handled = launch(List.of("gateway"));
         assertEquals(7, handled.exitCode(), handled.err());
         assertEquals("stopped\n", handled.out());
+    }
+
+    /** Makes {@code cat} show a cgroup, whose only limit is in this file. */
+    private void limitMemory(final String group, final String file, final long length) throws IOException {
+        tool("cat", """
+                case $1 in
+                    /proc/self/cgroup) echo '%s' ;;
+                    '/sys/fs/cgroup/%s') echo %d ;;
+                    /sys/fs/cgroup/*/memory.limit_in_bytes) echo 9223372036854771712 ;;
+                    /sys/fs/cgroup/*) echo max ;;
+                    *) exec '%s' "$@" ;;
+                esac""".formatted(group, file, length, which("cat")));
     }
 
     private void copyTuning() throws IOException {
