@@ -220,6 +220,8 @@ final class NodeContexts {
                 .clusterConsensusEndpoints(String.join(",", others))
                 .consensusChannel(UDP + "|endpoint=" + self.endpoint(self.consensusPort()))
                 .catchupEndpoint(self.endpoint(self.catchupPort()))
+                // With Aeron's default of CUBIC, losses slow a copy to one datagram for each sleep of the leader.
+                .catchupChannel("aeron:udp?alias=backup|rcv-wnd=" + logWindowLength)
                 .clusterArchiveContext(new AeronArchive.Context()
                         .controlRequestChannel(UDP)
                         .controlResponseChannel(UDP + "|endpoint=" + self.endpoint(self.archivePort())))
