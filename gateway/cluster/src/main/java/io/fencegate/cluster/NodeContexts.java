@@ -59,6 +59,12 @@ final class NodeContexts {
      */
     private static final int TERM_LENGTH_SNAPSHOT = 1024 * 1024;
 
+    /**
+     * All followers share the log's socket. Linux counts up to 208 KiB against it for each host that does not respond to
+     * ARP, so with a smaller buffer two dead hosts would stop the log for 3 s at a time.
+     */
+    private static final int LOG_SEND_BUFFER_LENGTH = 512 * 1024;
+
     /** An election waits several intervals for the driver to release the old log. Aeron's default is one second. */
     private static final long DRIVER_TIMER_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -274,7 +280,8 @@ final class NodeContexts {
     private String logChannel() {
         return config.members().size() == 1
                 ? "aeron:ipc?term-length=" + TERM_LENGTH_LOG
-                : "aeron:udp?term-length=" + TERM_LENGTH_LOG + "|rcv-wnd=" + logWindowLength;
+                : "aeron:udp?term-length=" + TERM_LENGTH_LOG + "|rcv-wnd=" + logWindowLength + "|so-sndbuf="
+                        + Math.max(LOG_SEND_BUFFER_LENGTH, Configuration.socketSndbufLength());
     }
 
     /** Returns a factory whose thread names itself when it runs. Aeron would give it a name that identifies no node. */

@@ -2,6 +2,7 @@ package io.fencegate.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
@@ -39,6 +40,20 @@ class NodeContextsTest {
             assertEquals(
                     Integer.toString(driver.socketRcvbufLength()),
                     copy.get(CommonContext.RECEIVER_WINDOW_LENGTH_PARAM_NAME));
+        }
+    }
+
+    /** Linux holds up to 208 KiB for each host that does not respond to ARP, and two of five may be down. */
+    @Test
+    void theLogsSendBufferHasRoomBesideTheDatagramsForDeadHosts() {
+        final NodeConfig config = firstOfThree();
+        try (NodeDirectories directories = NodeDirectories.open(config)) {
+            final NodeContexts contexts = new NodeContexts(config, directories, null, error -> {});
+
+            final ChannelUri log =
+                    ChannelUri.parse(contexts.consensusModule(() -> {}).logChannel());
+
+            assertTrue(Integer.parseInt(log.get(CommonContext.SOCKET_SNDBUF_PARAM_NAME, "0")) > 2 * 208 * 1024);
         }
     }
 
