@@ -23,10 +23,12 @@ final class ProcessorChecks {
             Set.of("tsc", "kvm-clock", "hyperv_clocksource_tsc_page", "arch_sys_counter");
 
     private final HostInfo host;
+    private final String profileName;
     private final Map<String, String> settings;
 
     ProcessorChecks(final HostInfo host, final Profile profile) {
         this.host = host;
+        profileName = profile.name();
         settings = profile.values();
     }
 
@@ -90,7 +92,7 @@ final class ProcessorChecks {
                     "eventLoop=" + CpuList.join(plan.eventLoopIds()) + " others=" + CpuList.format(plan.others())
                             + " isolated=" + plan.isIsolated(),
                     warnings.isEmpty() ? why : String.join("; ", warnings),
-                    "fencegate plan");
+                    areMembers ? "fencegate plan --profile " + profileName + " --members HOSTS" : "fencegate plan");
         } catch (final IllegalArgumentException unusable) {
             return Finding.of(
                     "cores",

@@ -55,6 +55,11 @@ class DoctorTest {
             }
             final String layout = "eventLoop=" + (cpus - 1) + " others=" + others + " ";
             assertTrue(findings.get(1).found().startsWith(layout), findings::toString);
+            if (health == Health.WARN) {
+                assertEquals(
+                        "fencegate plan --profile " + profile + " --members HOSTS",
+                        findings.get(1).fix());
+            }
         }
     }
 
