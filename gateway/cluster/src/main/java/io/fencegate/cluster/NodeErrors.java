@@ -1,6 +1,7 @@
 package io.fencegate.cluster;
 
 import io.aeron.exceptions.AeronException;
+import io.aeron.exceptions.ConductorServiceTimeoutException;
 import io.fencegate.cluster.aeron.ClusterErrors;
 import java.io.IOException;
 import java.util.Set;
@@ -21,6 +22,9 @@ import org.agrona.concurrent.AgentTerminationException;
 final class NodeErrors implements ErrorHandler {
     /** Bounds the memory for distinct errors. Further kinds are only counted. */
     private static final int KINDS_MAX = 100;
+
+    private static final String CONTINUES = "continues after an error: ";
+    private static final String PAUSED = "was paused or starved for too long, and needs a restart: ";
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d+");
 
@@ -63,7 +67,7 @@ final class NodeErrors implements ErrorHandler {
         count.incrementAndGet();
         final String message = describer.apply(error);
         if (reported.size() < KINDS_MAX && reported.add(NUMBER.matcher(message).replaceAll("#"))) {
-            listener.accept("continues after an error: " + message);
+            listener.accept((error instanceof ConductorServiceTimeoutException ? PAUSED : CONTINUES) + message);
         }
     }
 

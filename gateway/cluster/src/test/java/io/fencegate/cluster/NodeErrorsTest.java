@@ -3,6 +3,7 @@ package io.fencegate.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.aeron.cluster.client.ClusterEvent;
+import io.aeron.exceptions.ConductorServiceTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.AgentTerminationException;
@@ -25,6 +26,14 @@ class NodeErrorsTest {
                         "continues after an error: java.lang.IllegalStateException: no address: attempt=1",
                         "continues after an error: java.lang.IllegalStateException: no space"),
                 told);
+    }
+
+    @Test
+    void aLongPauseIsNamed() {
+        final Throwable timeout = new ConductorServiceTimeoutException("service interval exceeded");
+        errors.onError(timeout);
+
+        assertEquals(List.of("was paused or starved for too long, and needs a restart: " + timeout), told);
     }
 
     @Test
