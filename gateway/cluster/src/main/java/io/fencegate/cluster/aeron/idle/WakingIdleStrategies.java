@@ -3,6 +3,7 @@ package io.fencegate.cluster.aeron.idle;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
@@ -103,14 +104,17 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
 
     @Override
     public ConsensusModule.Context consensus(final ConsensusModule.Context context) {
-        final IdleStrategy unsteady = new WakeIdleStrategy(consensusSignal, 0).sleepAtMost(1);
+        final WakeIdleStrategy unsteady = new WakeIdleStrategy(consensusSignal, 0);
+        final ElectionSleep election = new ElectionSleep();
         final IdleStrategy strategy = new WorkCountIdleStrategy(workCount -> {
             if (isSteady(context) && !isClosing()) {
+                election.onEnded();
                 afterDutyCycle(context, workCount);
             } else {
                 consensusSignal.watchSockets(false);
                 wakeOthers();
-                unsteady.idle(workCount);
+                final long sleepMs = election.sleepMs(isCanvassing(context), System.nanoTime());
+                unsteady.sleepAtLeast(sleepMs).sleepAtMost(sleepMs).idle(workCount);
             }
         });
         final ErrorHandler errors = context.errorHandler();
@@ -120,6 +124,12 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
             errors.onError(error);
         });
         return context.archiveContext(archiveClientOfConsensus()).idleStrategySupplier(() -> decorator.apply(strategy));
+    }
+
+    private boolean isCanvassing(final ConsensusModule.Context context) {
+        return !isClosing()
+                && !context.aeron().isClosed()
+                && context.electionStateCounter().get() == ElectionState.CANVASS.code();
     }
 
     /** A leader blocks on its archive to start a follower's catch-up, and the archive in turn needs the driver. */
