@@ -29,6 +29,7 @@ import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.cluster.maintenance.ServiceProgress;
 import io.fencegate.cluster.membership.LogPositions;
 import io.fencegate.cluster.membership.Membership;
+import io.fencegate.cluster.membership.Origin;
 import io.fencegate.cluster.quorum.HandOver;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
@@ -40,6 +41,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -151,6 +154,21 @@ public final class ClusterNode implements AutoCloseable {
         return clusterId;
     }
 
+    /**
+     * Returns the state with which the log begins, for a service that starts without a snapshot.
+     *
+     * @return empty unless the cluster has been resized
+     * @throws CorruptFileException if it is damaged or missing
+     */
+    public Optional<byte[]> origin() {
+        return Origin.require(directories.cluster().toPath(), config.topology().epoch());
+    }
+
+    /** {@return the consensus endpoints of all members, by member ID, as this node's media driver knows them} */
+    public List<String> consensusEndpoints() {
+        return MemberAddress.consensusEndpoints(config.aliases());
+    }
+
     /** {@return whether the node has failed or is being closed} */
     public boolean isStopped() {
         return isStopped.get();
@@ -250,7 +268,7 @@ public final class ClusterNode implements AutoCloseable {
         idleStrategies = NodeIdleStrategies.of(config, hosted::mayShareThread, hosted::canApplyAtOnce);
         final MediaDriver.Context driverContext =
                 idleStrategies.driver(contexts.driver(() -> onComponentLost("media driver"), this::onError));
-        hosted.configure(driverContext);
+        hosted.configure(driverContext, config);
         driver = MediaDriver.launch(driverContext);
         latency.start(contexts.maintenance(), directories.run().toPath());
         archive = Archive.launch(idleStrategies.archive(contexts.archive(this::onDamagedFrame)));
@@ -259,6 +277,7 @@ public final class ClusterNode implements AutoCloseable {
         maintenance = newMaintenanceAgent();
         maintenanceRunner = new AgentRunner(maintenanceIdleStrategy(), errors, null, maintenance);
         if (isMembershipConfirmed) {
+            hosted.onBootstrapValueOfAll(hosted.bootstrapValue());
             maintenance.onStarted(startConsensus());
         }
         AgentRunner.startOnThread(maintenanceRunner, contexts.threadFactory(ClusterThread.MAINTENANCE));
@@ -286,10 +305,11 @@ public final class ClusterNode implements AutoCloseable {
                     new MaintainedNode(
                             config.role().name(),
                             config.memberId(),
-                            MemberAddress.consensusEndpoints(config.members()),
+                            consensusEndpoints(),
                             directories.cluster().toPath(),
                             config.storage().fileSyncLevel(),
-                            config.maintenance()),
+                            config.maintenance(),
+                            config.topology()),
                     aeron,
                     AeronArchive.connect(idleStrategies.archiveClient(contexts.maintenanceArchive(aeron))),
                     contexts.clock(),
@@ -311,7 +331,7 @@ public final class ClusterNode implements AutoCloseable {
                 message -> onTruncated(Reason.RESTART_REQUIRED, message),
                 message -> onTruncated(Reason.DIRECTORY_OUTDATED, message)));
         hosted.configure(context);
-        final ConsensusWatch watch = new ConsensusWatch(context, latency, joinWatchdog);
+        final ConsensusWatch watch = new ConsensusWatch(context, latency, joinWatchdog, config.topology());
         consensusModule = watch.launch();
         watch.attach(consensusModule);
         final ClusteredServiceContainer.Context serviceContext = idleStrategies.service(contexts.container(
@@ -438,13 +458,26 @@ public final class ClusterNode implements AutoCloseable {
         }
 
         @Override
-        public ConsensusModule.Context startConsensus() {
+        public ConsensusModule.Context startConsensus(final Runnable keepAlive) {
+            final CompletableFuture<ConsensusModule.Context> started = CompletableFuture.supplyAsync(
+                    () -> {
+                        if (hasCopied) {
+                            awaitCatchupPort();
+                        }
+                        return ClusterNode.this.startConsensus();
+                    },
+                    task -> contexts.threadFactory(ClusterThread.MAINTENANCE)
+                            .newThread(task)
+                            .start());
+            // Also if the node is closing, because it has to close what this starts.
+            while (!started.isDone()) {
+                keepAlive.run();
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(MAINTENANCE_IDLE_MS));
+            }
             try {
-                if (hasCopied) {
-                    awaitCatchupPort();
-                }
-                return ClusterNode.this.startConsensus();
-            } catch (final RuntimeException e) {
+                return started.join();
+            } catch (final CompletionException failed) {
+                final Throwable e = failed.getCause();
                 onStopped(
                         config.memberId(),
                         Reason.COMPONENT_LOST,

@@ -2,10 +2,12 @@ package io.fencegate.cluster;
 
 import io.aeron.cluster.ConsensusModule;
 import io.fencegate.cluster.aeron.CommitSampler;
+import io.fencegate.cluster.aeron.RedirectEndpoints;
 import io.fencegate.cluster.aeron.election.BallotTimeouts;
 import io.fencegate.cluster.aeron.election.Candidacy;
 import io.fencegate.cluster.aeron.election.JoinWatchdog;
 import io.fencegate.cluster.aeron.election.NewTermTimeouts;
+import io.fencegate.cluster.config.Topology;
 import io.fencegate.cluster.latency.NodeLatency;
 import io.fencegate.cluster.rules.HandOverRule;
 import java.util.concurrent.TimeUnit;
@@ -13,8 +15,8 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /**
- * What a node does at the end of each duty cycle of its consensus module: it adjusts the timing of elections, and
- * samples commits.
+ * What a node does at the end of each duty cycle of its consensus module: it adjusts the timing of elections,
+ * samples commits, and keeps its redirects current.
  *
  * <p>Runs on the consensus thread, and does not allocate.
  */
@@ -29,8 +31,14 @@ final class ConsensusWatch implements LongConsumer {
     private final NewTermTimeouts newTerms;
     private final Candidacy candidacy;
     private final CommitSampler commits;
+    private final RedirectEndpoints redirects;
 
-    ConsensusWatch(final ConsensusModule.Context consensus, final NodeLatency latency, final JoinWatchdog joins) {
+    ConsensusWatch(
+            final ConsensusModule.Context consensus,
+            final NodeLatency latency,
+            final JoinWatchdog joins,
+            final Topology topology) {
+        redirects = new RedirectEndpoints(topology);
         this.consensus = consensus;
         this.latency = latency;
         this.joins = joins;
@@ -50,6 +58,7 @@ final class ConsensusWatch implements LongConsumer {
     /** Called by the launching thread, once the node will close the module if this fails. */
     void attach(final ConsensusModule module) {
         newTerms.attach(module);
+        redirects.attach(module);
     }
 
     @Override
@@ -61,6 +70,7 @@ final class ConsensusWatch implements LongConsumer {
             slowSyncNs = syncNs < HandOverRule.SLOW_NS ? 0 : Math.min(syncNs, SYNC_MAX_NS);
             commits.onDutyCycle(electionState);
         }
+        redirects.onDutyCycle();
         joins.onDutyCycle(electionState);
         ballots.onDutyCycle(electionState, slowSyncNs);
         newTerms.onDutyCycle(electionState, slowSyncNs, nowMs);

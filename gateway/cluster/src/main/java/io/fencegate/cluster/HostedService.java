@@ -5,6 +5,7 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.security.AuthenticatorSupplier;
+import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.maintenance.ServiceHooks;
 import io.fencegate.cluster.maintenance.ServiceProgress;
 import io.fencegate.codecs.idle.ParkSignal;
@@ -68,7 +69,7 @@ public interface HostedService extends ServiceHooks {
     }
 
     /** Changes the media driver's context, after the node has filled it in and just before it is launched. */
-    default void configure(final MediaDriver.Context context) {
+    default void configure(final MediaDriver.Context context, final NodeConfig own) {
         // The node's settings are complete.
     }
 

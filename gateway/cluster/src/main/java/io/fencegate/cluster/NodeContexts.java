@@ -98,10 +98,12 @@ final class NodeContexts {
         this.config = config;
         this.directories = directories;
         this.authenticators = authenticators;
-        hosts = config.members().stream().map(MemberAddress::host).toList();
+        hosts = config.current().stream().map(MemberAddress::host).toList();
+        final List<String> aliases =
+                config.aliases().stream().map(MemberAddress::host).toList();
         // A member whose name does not resolve is merely down. The resolver reports it.
         this.errorHandler = error -> {
-            if (!ErrorTexts.isUnresolved(error, hosts)) {
+            if (!ErrorTexts.isUnresolved(error, hosts) && !ErrorTexts.isUnresolved(error, aliases)) {
                 errorHandler.onError(error);
             }
         };
@@ -132,7 +134,8 @@ final class NodeContexts {
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .threadingMode(ThreadingMode.SHARED)
-                .nameResolver(new MemberNameResolver(hosts, config.self().host(), local, new HostAddresses(listener)))
+                .nameResolver(new MemberNameResolver(hosts, config.self().host(), local, new HostAddresses(listener))
+                        .withRoutes(new MemberRoutes(config)))
                 .timerIntervalNs(
                         SystemUtil.getDurationInNanos(Configuration.TIMER_INTERVAL_PROP_NAME, DRIVER_TIMER_INTERVAL_NS))
                 .termBufferSparseFile(true)
@@ -176,7 +179,8 @@ final class NodeContexts {
                 .clusterDir(directories.cluster())
                 .markFileDir(directories.run())
                 .clusterMemberId(config.memberId())
-                .clusterMembers(MemberAddress.clusterMembers(config.members()))
+                .clusterMembers(MemberAddress.clusterMembers(config.aliases(), config.current()))
+                .consensusStreamId(config.consensusStreamId())
                 .ingressChannel(UDP)
                 .egressChannel(EGRESS)
                 .logChannel(logChannel())
@@ -217,13 +221,14 @@ final class NodeContexts {
     /** Returns the context for copying the leader's newest snapshot and the log after it. */
     ClusterBackup.Context copy(final Runnable terminationHook) {
         final MemberAddress self = config.self();
-        final List<String> others = new ArrayList<>(MemberAddress.consensusEndpoints(config.members()));
+        final List<String> others = new ArrayList<>(MemberAddress.consensusEndpoints(config.aliases()));
         others.remove(config.memberId());
         return new ClusterBackup.Context()
                 .aeronDirectoryName(aeronDirectory)
                 .clusterDir(directories.cluster())
                 .markFileDir(new File(directories.run(), "copy"))
                 .clusterConsensusEndpoints(String.join(",", others))
+                .consensusStreamId(config.consensusStreamId())
                 .consensusChannel(UDP + "|endpoint=" + self.endpoint(self.consensusPort()))
                 .catchupEndpoint(self.endpoint(self.catchupPort()))
                 // With Aeron's default of CUBIC, losses slow a copy to one datagram for each sleep of the leader.

@@ -53,7 +53,8 @@ public final class PeerProbe implements AutoCloseable {
                     aeron,
                     memberId,
                     StatusExchange.FEATURE_LEVEL_INITIAL,
-                    MemberAddress.consensusEndpoints(config.members()),
+                    MemberAddress.consensusEndpoints(config.aliases()),
+                    config.topology(),
                     status -> members.onStatus(clock.time(), status),
                     errors);
         } catch (final Throwable t) {

@@ -83,12 +83,17 @@ public record MemberAddress(
 
     /** Formats the members for Aeron Cluster's {@code clusterMembers} setting. */
     public static String clusterMembers(final List<MemberAddress> members) {
+        return clusterMembers(members, members);
+    }
+
+    /** Like {@link #clusterMembers(List)}, for members that clients know by other hosts than this node does. */
+    public static String clusterMembers(final List<MemberAddress> members, final List<MemberAddress> forClients) {
         final StringJoiner clusterMembers = new StringJoiner("|");
         for (int i = 0; i < members.size(); i++) {
             final MemberAddress member = members.get(i);
             clusterMembers.add(new StringJoiner(",")
                     .add(Integer.toString(i))
-                    .add(member.endpoint(member.ingressPort))
+                    .add(forClients.get(i).endpoint(forClients.get(i).ingressPort))
                     .add(member.endpoint(member.consensusPort))
                     .add(member.endpoint(member.logPort))
                     .add(member.endpoint(member.catchupPort))
@@ -96,6 +101,11 @@ public record MemberAddress(
                     .toString());
         }
         return clusterMembers.toString();
+    }
+
+    /** Returns the same ports on another host. */
+    MemberAddress at(final String other) {
+        return new MemberAddress(other, ingressPort, consensusPort, logPort, catchupPort, archivePort);
     }
 
     /** Returns a copy that binds its ports on another local address, which may be the wildcard. */

@@ -1,7 +1,9 @@
 package io.fencegate.cluster.config;
 
+import io.aeron.cluster.ConsensusModule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The configuration of a cluster node.
@@ -13,6 +15,7 @@ import java.util.List;
  * @param timings the heartbeat, election and session timeouts
  * @param threading how threads are created and how they wait
  * @param maintenance the snapshot interval and readiness thresholds
+ * @param topology the cluster's epoch, and the addresses that take the place of those in {@code members}
  */
 public record NodeConfig(
         ClusterRole role,
@@ -21,13 +24,26 @@ public record NodeConfig(
         StorageConfig storage,
         ClusterTimings timings,
         ThreadingConfig threading,
-        MaintenanceConfig maintenance) {
+        MaintenanceConfig maintenance,
+        Topology topology) {
     private static final int MEMBERS_MAX = 5;
 
     /** Copies and validates the member list. */
     public NodeConfig {
         members = List.copyOf(members);
         checkMembers(memberId, members.size());
+    }
+
+    /** Creates the configuration of a node whose cluster never changes its members. */
+    public NodeConfig(
+            final ClusterRole role,
+            final int memberId,
+            final List<MemberAddress> members,
+            final StorageConfig storage,
+            final ClusterTimings timings,
+            final ThreadingConfig threading,
+            final MaintenanceConfig maintenance) {
+        this(role, memberId, members, storage, timings, threading, maintenance, Topology.FIXED);
     }
 
     /**
@@ -44,7 +60,41 @@ public record NodeConfig(
     public NodeConfig boundTo(final String bindHost) {
         final List<MemberAddress> bound = new ArrayList<>(members);
         bound.set(memberId, self().boundTo(bindHost));
-        return new NodeConfig(role, memberId, bound, storage, timings, threading, maintenance);
+        return new NodeConfig(role, memberId, bound, storage, timings, threading, maintenance, topology);
+    }
+
+    /** Returns a copy with another topology. */
+    public NodeConfig with(final Topology other) {
+        return new NodeConfig(role, memberId, members, storage, timings, threading, maintenance, other);
+    }
+
+    /** {@return the addresses of all members as they are now} */
+    public List<MemberAddress> current() {
+        final List<MemberAddress> moved = new ArrayList<>(topology.addresses().get());
+        if (moved.isEmpty()) {
+            return members;
+        }
+        moved.set(memberId, self());
+        return moved;
+    }
+
+    /**
+     * Returns the addresses to give to Aeron, which keeps them for as long as it runs. If the other members can be
+     * replaced, their hosts are aliases that only this node's media driver resolves.
+     */
+    public List<MemberAddress> aliases() {
+        if (topology.addresses().get().isEmpty()) {
+            return members;
+        }
+        return IntStream.range(0, members.size())
+                .mapToObj(member ->
+                        member == memberId ? self() : members.get(member).at("member" + member + ".invalid"))
+                .toList();
+    }
+
+    /** {@return the stream of Aeron's votes and heartbeats} */
+    public int consensusStreamId() {
+        return topology.streamId(ConsensusModule.Configuration.consensusStreamId());
     }
 
     /** {@return this node's address} */

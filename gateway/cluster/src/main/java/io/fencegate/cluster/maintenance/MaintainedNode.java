@@ -1,6 +1,7 @@
 package io.fencegate.cluster.maintenance;
 
 import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.config.Topology;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -14,7 +15,13 @@ import java.util.List;
  * @param cluster the directory of the node's vote, recording log and membership file
  */
 public record MaintainedNode(
-        String role, int memberId, List<String> endpoints, Path cluster, int fileSyncLevel, MaintenanceConfig config) {
+        String role,
+        int memberId,
+        List<String> endpoints,
+        Path cluster,
+        int fileSyncLevel,
+        MaintenanceConfig config,
+        Topology topology) {
     /** Copies the list. */
     public MaintainedNode {
         endpoints = List.copyOf(endpoints);

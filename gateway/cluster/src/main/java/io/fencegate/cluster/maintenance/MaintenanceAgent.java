@@ -96,10 +96,17 @@ public final class MaintenanceAgent implements Agent {
                 node.config().silenceMs(),
                 node.config().logBudget());
         exchange = new StatusExchange(
-                aeron, node.memberId(), service.featureLevel(), node.endpoints(), this::onStatus, errorHandler);
+                aeron,
+                node.memberId(),
+                service.featureLevel(),
+                node.endpoints(),
+                node.topology(),
+                this::onStatus,
+                errorHandler);
         progress = new ProgressTracker(node.cluster(), node.endpoints().size(), errorHandler);
         progress.onMembership(membership);
-        announcements = new ProgressExchange(aeron, node.memberId(), node.endpoints(), progress::onMessage);
+        announcements =
+                new ProgressExchange(aeron, node.memberId(), node.endpoints(), node.topology(), progress::onMessage);
         localLog = new LocalLog(node.cluster().toFile(), archive);
         tracker = new ReadinessTracker(node.config());
         snapshots = new SnapshotTracker(node.config().snapshotLength());
@@ -186,7 +193,11 @@ public final class MaintenanceAgent implements Agent {
         final boolean areEmpty = membership.state() == DirectoryState.EMPTY && status.state() == DirectoryState.EMPTY;
         final boolean isTooOld = areEmpty && !service.mayBootstrapWith(exchange.featureLevelOf(status.memberId()));
         membersTooOld.set(status.memberId(), isTooOld);
-        if (!isTooOld && (!areEmpty || service.bootstrapObstacle().isEmpty())) {
+        // The log of a later epoch begins with a state that only its founders have.
+        if (!isTooOld
+                && (!areEmpty
+                        || node.topology().epoch() == 0
+                                && service.bootstrapObstacle().isEmpty())) {
             members.onStatus(clock.time(), status);
         }
     }
@@ -314,6 +325,11 @@ public final class MaintenanceAgent implements Agent {
         if (!logCopy.hasReached(Math.max(goal.logEnd(), extent.snapshotNewest()))) {
             return 0;
         }
+        if (node.topology().epoch() > 0 && extent.snapshotNewest() < 0) {
+            report("is copying the log and waiting for the leader's first snapshot");
+            logCopy.querySoon(clock.time());
+            return 0;
+        }
         if (service.stepsDownAtLaterVote() && localLog.lastTermId() < goal.candidateTermId()) {
             report("is copying the log and waiting for the log of term " + goal.candidateTermId()
                     + " or later, because a member has voted in that term");
@@ -340,7 +356,7 @@ public final class MaintenanceAgent implements Agent {
     private void startIfCompared(final long nowMs) {
         final IntPredicate isPeer = member -> members.isPeer(member, nowMs, membership.initialIncarnations());
         if (progress.mayStart(nowMs, isPeer, exchange::announcesProgress)) {
-            onStarted(control.startConsensus());
+            onStarted(control.startConsensus(aeron.conductorAgentInvoker()::invoke));
         }
     }
 

@@ -10,8 +10,12 @@ import io.aeron.cluster.ConsensusModule;
  * <p>Called by the maintenance thread.
  */
 public interface NodeControl {
-    /** Starts the consensus module and the service, after which the node votes. Returns the module's context. */
-    ConsensusModule.Context startConsensus();
+    /**
+     * Starts the consensus module and the service, after which the node votes. Returns the module's context.
+     *
+     * @param keepAlive runs on the calling thread meanwhile, because a busy host can take longer than a client's timeout
+     */
+    ConsensusModule.Context startConsensus(Runnable keepAlive);
 
     /** Starts copying the leader's newest snapshot, and the log after it, into this node's directory. */
     ClusterBackup startCopy();

@@ -35,6 +35,9 @@ public record Membership(
     /** The same fields. Releases that do not know {@link RollbackMark} take this format for damage, and do not vote. */
     private static final String FORMAT_ROLLED_BACK = "1-rolled-back";
 
+    /** The same fields. Releases that do not know {@link Origin} take it for damage, and so never apply the log alone. */
+    private static final String FORMAT_FOUNDER = "1-resized";
+
     private static final long CLUSTER_ID_MULTIPLIER = 0x9E37_79B9_7F4A_7C15L;
 
     /** Validates the values and copies the list. */
@@ -60,6 +63,11 @@ public record Membership(
      * {@return a non-zero ID derived from the initial incarnations, which is equal on all members and never changes}
      */
     public long clusterId() {
+        return clusterIdOf(initialIncarnations);
+    }
+
+    /** Returns the ID of the cluster that has some initial incarnations. */
+    public static long clusterIdOf(final List<Long> initialIncarnations) {
         long id = 0;
         for (final long initial : initialIncarnations) {
             id = (id + initial) * CLUSTER_ID_MULTIPLIER;
@@ -95,7 +103,7 @@ public record Membership(
             if (values.containsKey("checksum") && !text.equals(withChecksum(text.substring(text.indexOf('\n') + 1)))) {
                 throw new IllegalArgumentException("checksum mismatch");
             }
-            if (!FORMAT.equals(values.get("format")) && !FORMAT_ROLLED_BACK.equals(values.get("format"))) {
+            if (!List.of(FORMAT, FORMAT_ROLLED_BACK, FORMAT_FOUNDER).contains(values.getOrDefault("format", ""))) {
                 throw new IllegalArgumentException("format=" + values.get("format") + " expected=" + FORMAT);
             }
             final List<Long> initialIncarnations = new ArrayList<>();
@@ -127,6 +135,11 @@ public record Membership(
     /** Replaces the file by one that earlier releases refuse. */
     void writeRolledBack(final Path directory) {
         write(directory, FORMAT_ROLLED_BACK);
+    }
+
+    /** Writes the file of a founder whose log begins with an {@link Origin}. */
+    void writeFounder(final Path directory) {
+        write(directory, FORMAT_FOUNDER);
     }
 
     private void write(final Path directory, final String format) {

@@ -6,6 +6,7 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.exceptions.RegistrationException;
 import io.aeron.logbuffer.FragmentHandler;
+import io.fencegate.cluster.config.Topology;
 import io.fencegate.transport.driver.ErrorTexts;
 import java.util.Arrays;
 import java.util.List;
@@ -37,6 +38,7 @@ public final class StatusExchange implements AutoCloseable {
 
     private final Aeron aeron;
     private final int memberId;
+    private final int streamId;
     private final List<String> endpoints;
     private final ErrorHandler errorHandler;
     private final Subscription subscription;
@@ -55,6 +57,7 @@ public final class StatusExchange implements AutoCloseable {
      * @param aeron a client owned by the caller's thread
      * @param featureLevel the highest feature level that this member supports
      * @param endpoints each member's consensus endpoint as {@code host:port}, ordered by member ID
+     * @param topology selects the stream
      * @param listener receives each status from another member
      * @param errorHandler receives the errors of endpoints that cannot be reached
      */
@@ -63,8 +66,10 @@ public final class StatusExchange implements AutoCloseable {
             final int memberId,
             final int featureLevel,
             final List<String> endpoints,
+            final Topology topology,
             final Consumer<MemberStatus> listener,
             final ErrorHandler errorHandler) {
+        streamId = topology.streamId(STREAM_ID);
         this.aeron = aeron;
         this.memberId = memberId;
         this.endpoints = List.copyOf(endpoints);
@@ -86,7 +91,7 @@ public final class StatusExchange implements AutoCloseable {
                 listener.accept(status);
             }
         };
-        subscription = aeron.addSubscription("aeron:udp?endpoint=" + endpoints.get(memberId), STREAM_ID);
+        subscription = aeron.addSubscription("aeron:udp?endpoint=" + endpoints.get(memberId), streamId);
     }
 
     /** Receives pending messages, and returns their number. */
@@ -171,7 +176,7 @@ public final class StatusExchange implements AutoCloseable {
     private boolean tryAddPublication(final int member) {
         if (publications[member] == null) {
             try {
-                publications[member] = aeron.addExclusivePublication(CHANNEL + endpoints.get(member), STREAM_ID);
+                publications[member] = aeron.addExclusivePublication(CHANNEL + endpoints.get(member), streamId);
             } catch (final RegistrationException unreachable) {
                 // The node's resolver reports such a name.
                 if (!ErrorTexts.isUnresolved(unreachable)) {

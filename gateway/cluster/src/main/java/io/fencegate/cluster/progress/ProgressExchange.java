@@ -3,6 +3,7 @@ package io.fencegate.cluster.progress;
 import io.aeron.Aeron;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
+import io.fencegate.cluster.config.Topology;
 import io.fencegate.cluster.quorum.PeerStream;
 import java.util.List;
 import java.util.function.Consumer;
@@ -31,13 +32,19 @@ public final class ProgressExchange {
      *
      * @param aeron a client owned by the caller's thread
      * @param endpoints each member's consensus endpoint as {@code host:port}, ordered by member ID
+     * @param topology selects the stream
      * @param listener receives each message
      */
     public ProgressExchange(
-            final Aeron aeron, final int memberId, final List<String> endpoints, final Consumer<byte[]> listener) {
+            final Aeron aeron,
+            final int memberId,
+            final List<String> endpoints,
+            final Topology topology,
+            final Consumer<byte[]> listener) {
+        final int streamId = topology.streamId(STREAM_ID);
         peers = IntStream.range(0, endpoints.size())
                 .filter(member -> member != memberId)
-                .mapToObj(member -> new PeerStream(aeron, endpoints.get(member), STREAM_ID))
+                .mapToObj(member -> new PeerStream(aeron, endpoints.get(member), streamId))
                 .toList();
         onFragment = (buffer, offset, length, header) -> {
             final byte[] message = new byte[length];
@@ -46,7 +53,7 @@ public final class ProgressExchange {
         };
         subscription = peers.isEmpty()
                 ? null
-                : aeron.addSubscription("aeron:udp?endpoint=" + endpoints.get(memberId), STREAM_ID);
+                : aeron.addSubscription("aeron:udp?endpoint=" + endpoints.get(memberId), streamId);
     }
 
     /** Connects to the other members, receives pending messages, and returns their number. */

@@ -36,7 +36,7 @@ import org.agrona.concurrent.status.CountersReader;
  * reporting it. Its streams are closed with that module's Aeron client. Does not allocate while a term lasts.
  */
 public final class Confirmations implements LongConsumer {
-    /** The stream, on each member's consensus endpoint. */
+    /** The stream of epoch 0, on each member's consensus endpoint. */
     public static final int STREAM_ID = 5202;
 
     private static final long HEARTBEAT_MS = 100;
@@ -167,12 +167,15 @@ public final class Confirmations implements LongConsumer {
 
     private void addStreams() {
         final Aeron aeron = consensus.aeron();
-        subscription = aeron.addSubscription("aeron:udp?endpoint=" + endpoints.get(memberId), STREAM_ID);
+        // Both streams are of the same epoch.
+        final int streamId =
+                STREAM_ID + consensus.consensusStreamId() - ConsensusModule.Configuration.consensusStreamId();
+        subscription = aeron.addSubscription("aeron:udp?endpoint=" + endpoints.get(memberId), streamId);
         final PeerStream self =
                 new PeerStream(consensus.aeron(), endpoints.get(memberId), consensus.consensusStreamId());
         stepDown = new StepDown(consensus, self::trySend);
         for (int member = 0; member < peers.length; member++) {
-            peers[member] = member == memberId ? null : new PeerStream(aeron, endpoints.get(member), STREAM_ID);
+            peers[member] = member == memberId ? null : new PeerStream(aeron, endpoints.get(member), streamId);
         }
     }
 

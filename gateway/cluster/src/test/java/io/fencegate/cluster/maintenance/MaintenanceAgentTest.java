@@ -14,6 +14,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.config.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,7 +74,8 @@ class MaintenanceAgentTest {
         final Path cluster = Files.createDirectories(directory.resolve("cluster"));
         final String endpoint = "localhost:" + PortFinder.inARow("localhost", 1);
         return new MaintenanceAgent(
-                new MaintainedNode("sequencer", 0, List.of(endpoint), cluster, 0, MaintenanceConfig.DEFAULT),
+                new MaintainedNode(
+                        "sequencer", 0, List.of(endpoint), cluster, 0, MaintenanceConfig.DEFAULT, Topology.FIXED),
                 aeron,
                 archive,
                 SystemEpochClock.INSTANCE,
@@ -117,7 +119,7 @@ class MaintenanceAgentTest {
         private int count;
 
         @Override
-        public ConsensusModule.Context startConsensus() {
+        public ConsensusModule.Context startConsensus(final Runnable keepAlive) {
             throw new AssertionError("it runs already");
         }
 

@@ -1,6 +1,5 @@
 package io.fencegate.cluster.aeron.election;
 
-import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
@@ -31,7 +30,7 @@ public final class StaleLeaderFilter implements MessageFilter {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MessageHeaderEncoder newHeader = new MessageHeaderEncoder();
     private final NewLeadershipTermDecoder announcement = new NewLeadershipTermDecoder();
-    private final int streamId = ConsensusModule.Configuration.consensusStreamId();
+    private final int streamId;
     private final AtomicLongArray refusedTerms;
     private final BooleanSupplier doLeadersStepDown;
     /** Until the first duty cycle has read the stored vote, every announcement is dropped; the leader repeats it. */
@@ -41,9 +40,11 @@ public final class StaleLeaderFilter implements MessageFilter {
      * Creates a filter that refuses every leader until it knows the vote.
      *
      * @param members the size of the cluster
+     * @param streamId the consensus module's stream
      * @param doLeadersStepDown false while a refused leader may carry on, which would shut this member out for its term
      */
-    public StaleLeaderFilter(final int members, final BooleanSupplier doLeadersStepDown) {
+    public StaleLeaderFilter(final int members, final int streamId, final BooleanSupplier doLeadersStepDown) {
+        this.streamId = streamId;
         this.doLeadersStepDown = doLeadersStepDown;
         refusedTerms = new AtomicLongArray(members);
         for (int member = 0; member < members; member++) {

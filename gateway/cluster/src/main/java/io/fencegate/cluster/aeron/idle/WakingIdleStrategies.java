@@ -15,6 +15,7 @@ import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WakeSignal;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import io.fencegate.transport.driver.DriverPoller;
+import io.fencegate.transport.driver.server.EpochStreams;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -269,7 +270,7 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
             serviceSignal.wake();
         } else if (streamId == INGRESS_STREAM_ID) {
             hasIngress = true;
-        } else if (streamId == Confirmations.STREAM_ID && driver.isPollersThread() && isReceiving) {
+        } else if (EpochStreams.matches(streamId, Confirmations.STREAM_ID) && driver.isPollersThread() && isReceiving) {
             // A follower gets these only from a leader, and not from a candidate.
             heardNs = System.nanoTime();
         }

@@ -3,6 +3,7 @@ package io.fencegate.cluster.aeron.election;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.aeron.Aeron;
+import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionFixture;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.codecs.BooleanType;
@@ -22,7 +23,8 @@ class StaleLeaderFilterTest {
     private static final int LEADER = 1;
     private static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + NewLeadershipTermEncoder.BLOCK_LENGTH;
 
-    private final StaleLeaderFilter filter = new StaleLeaderFilter(ElectionFixture.MEMBERS, () -> true);
+    private final StaleLeaderFilter filter = new StaleLeaderFilter(
+            ElectionFixture.MEMBERS, ConsensusModule.Configuration.consensusStreamId(), () -> true);
     private ElectionFixture member;
 
     @BeforeEach

@@ -3,12 +3,16 @@ package io.fencegate.transport.driver.server;
 import io.aeron.driver.DefaultNameResolver;
 import io.fencegate.transport.net.HostAddresses;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Lets a node's media driver resolve only the members' names, localhost and literal addresses, and never wait long for
  * a name server. Clients name their response endpoint before they are authenticated, and must use an address for it.
+ * It also turns a member's aliases into its current endpoints.
  *
  * <p>Thread-safe.
  */
@@ -17,6 +21,7 @@ public final class MemberNameResolver extends DefaultNameResolver {
     private final String ownHost;
     private final InetAddress bindAddress;
     private final HostAddresses addresses;
+    private Supplier<Map<String, String>> routes = Map::of;
 
     /**
      * Creates a resolver.
@@ -36,10 +41,28 @@ public final class MemberNameResolver extends DefaultNameResolver {
         this.addresses = addresses;
     }
 
+    /**
+     * Adds aliases, before the driver is launched.
+     *
+     * @param current maps each alias to an endpoint, both as {@code host:port}; returns the same map until one changes
+     * @return this resolver
+     */
+    public MemberNameResolver withRoutes(final Supplier<Map<String, String>> current) {
+        routes = current;
+        return this;
+    }
+
+    @Override
+    public String lookup(final String name, final String uriParamName, final boolean isReLookup) {
+        return routes.get().getOrDefault(name, name);
+    }
+
     @Override
     public InetAddress resolve(final String name, final String uriParamName, final boolean isReResolution) {
-        final InetAddress address =
-                hosts.contains(name) || HostAddresses.isFixed(name) ? addresses.resolve(name) : null;
+        final boolean isAllowed = hosts.contains(name)
+                || HostAddresses.isFixed(name)
+                || routes.get().values().stream().anyMatch(endpoint -> endpoint.startsWith(name + ":"));
+        final InetAddress address = isAllowed ? addresses.resolve(name) : null;
         return address == null && name.equals(ownHost) ? bindAddress : address;
     }
 
@@ -52,6 +75,19 @@ public final class MemberNameResolver extends DefaultNameResolver {
     @Override
     public void onClose() {
         addresses.close();
+    }
+
+    Map<String, String> routes() {
+        return routes.get();
+    }
+
+    /** Returns the latest address of an endpoint, which is unresolved if there is none. */
+    InetSocketAddress addressOf(final String endpoint) {
+        final int colon = endpoint.lastIndexOf(':');
+        final String host = endpoint.substring(0, colon);
+        final int port = Integer.parseInt(endpoint.substring(colon + 1));
+        final InetAddress address = addresses.resolve(host);
+        return address == null ? InetSocketAddress.createUnresolved(host, port) : new InetSocketAddress(address, port);
     }
 
     HostAddresses addresses() {

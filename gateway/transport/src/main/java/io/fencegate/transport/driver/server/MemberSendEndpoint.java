@@ -9,13 +9,17 @@ import io.aeron.driver.SendChannelEndpointSupplier;
 import io.aeron.driver.media.UdpChannel;
 import io.fencegate.transport.net.HostAddresses;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
  * A send endpoint that follows a member's name to a new address. Aeron resolves a name again only after five seconds of
  * silence, and so never does if another member has taken over the old address and responds.
+ *
+ * <p>It follows an alias before the next datagram, so a host that was replaced gets nothing more to confirm or vote on.
  *
  * <p>It extends {@code SendChannelEndpoint.checkForReResolution}. No upstream issue is known.
  *
@@ -27,11 +31,17 @@ public class MemberSendEndpoint extends BoundSendEndpoint {
     private final List<Target> targets = new ArrayList<>();
 
     /** Null if the driver is not a cluster node's. */
-    private final HostAddresses addresses;
+    private final MemberNameResolver names;
+
+    /** The routes that the targets are known to agree with, or null. */
+    private Map<String, String> routes;
+
+    /** Whether the only target has no address. Its socket is still connected to the earlier one. */
+    private boolean isUnrouted;
 
     MemberSendEndpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context) {
         super(channel, status, context);
-        addresses = context.nameResolver() instanceof MemberNameResolver names ? names.addresses() : null;
+        names = context.nameResolver() instanceof MemberNameResolver members ? members : null;
         if (connectAddress != null) {
             follow(channel.channelUri(), connectAddress);
         }
@@ -48,6 +58,14 @@ public class MemberSendEndpoint extends BoundSendEndpoint {
                 && System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null;
     }
 
+    @Override
+    public int send(final ByteBuffer buffer, final InetSocketAddress address) {
+        if (!targets.isEmpty() && routes != names.routes()) {
+            reroute();
+        }
+        return isUnrouted ? buffer.remaining() : super.send(buffer, address);
+    }
+
     /** Only the log has several destinations, and they stay until its publication closes. */
     @Override
     public void addDestination(final ChannelUri uri, final InetSocketAddress address, final long registrationId) {
@@ -60,7 +78,7 @@ public class MemberSendEndpoint extends BoundSendEndpoint {
         super.checkForReResolution(nowNs, conductor);
         for (int i = 0; i < targets.size(); i++) {
             final Target target = targets.get(i);
-            if (addresses.hasMoved(target.host(), target.address())) {
+            if (target.host() != null && names.addresses().hasMoved(target.host(), target.address())) {
                 conductor.reResolveEndpoint(target.endpoint(), this, target.address());
             }
         }
@@ -68,18 +86,40 @@ public class MemberSendEndpoint extends BoundSendEndpoint {
 
     @Override
     public void resolutionChange(final String endpoint, final InetSocketAddress address) {
+        if (names != null && names.routes().containsKey(endpoint)) {
+            // The alias may have changed since the conductor resolved it.
+            reroute();
+            return;
+        }
         super.resolutionChange(endpoint, address);
         targets.replaceAll(
                 target -> target.endpoint().equals(endpoint) ? new Target(endpoint, target.host(), address) : target);
     }
 
+    private void reroute() {
+        routes = names.routes();
+        targets.replaceAll(target -> routes.containsKey(target.endpoint()) ? reroute(target) : target);
+    }
+
+    private Target reroute(final Target target) {
+        final String current = routes.get(target.endpoint());
+        final InetSocketAddress address = names.addressOf(current);
+        isUnrouted = address.isUnresolved() && !udpChannel.isMultiDestination();
+        if (!isUnrouted && !address.equals(target.address())) {
+            super.resolutionChange(target.endpoint(), address);
+        }
+        return new Target(target.endpoint(), HostAddresses.movableHost(current), address);
+    }
+
     private void follow(final ChannelUri uri, final InetSocketAddress address) {
         final String endpoint = uri.get(CommonContext.ENDPOINT_PARAM_NAME);
-        final String host = addresses == null ? null : HostAddresses.movableHost(endpoint);
+        final String host = names == null ? null : HostAddresses.movableHost(endpoint);
         if (host != null) {
             targets.add(new Target(endpoint, host, address));
+            routes = null;
         }
     }
 
+    /** The host is null if an alias stands for a literal address. */
     private record Target(String endpoint, String host, InetSocketAddress address) {}
 }

@@ -52,7 +52,9 @@ class ServerSendEndpoint extends MemberSendEndpoint {
             return timer.onSent(super.send(buffer, address));
         }
         final int streamId = Frames.streamId(buffer);
-        if (streamId == CONSENSUS_STREAM_ID && hasOnlyCommitPositions(buffer) && poller.tryDefer()) {
+        if (EpochStreams.matches(streamId, CONSENSUS_STREAM_ID)
+                && hasOnlyCommitPositions(buffer)
+                && poller.tryDefer()) {
             // Aeron counts this as a short send, and offers the frames again.
             shortSends.decrement();
             return 0;

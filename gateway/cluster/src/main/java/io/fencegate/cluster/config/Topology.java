@@ -1,0 +1,23 @@
+package io.fencegate.cluster.config;
+
+import io.fencegate.transport.driver.server.EpochStreams;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * What can change about a cluster's members. A replacement changes an address while the nodes run. A resize ends the
+ * Raft cluster, and starts another in the next epoch.
+ *
+ * @param epoch the number of resizes so far
+ * @param addresses returns the current addresses by member ID, or none if they are fixed. It returns the same list until
+ *     they change, and any thread may call it.
+ */
+public record Topology(int epoch, Supplier<List<MemberAddress>> addresses) {
+    /** The topology of a cluster whose members never change. */
+    public static final Topology FIXED = new Topology(0, List::of);
+
+    /** Returns this epoch's ID for a stream between the members. */
+    public int streamId(final int ofFirstEpoch) {
+        return EpochStreams.of(ofFirstEpoch, epoch);
+    }
+}
