@@ -19,6 +19,7 @@
       - each SnapshotWatch, then each SnapshotRoute;
       - SnapshotFeatures, each SnapshotClientLabel and each SnapshotSessionLabel;
       - SnapshotRegistry, each SnapshotJournal followed by its SnapshotProgress, and SnapshotForgotten;
+      - SnapshotEpoch, if the cluster has been resized or is retired;
       - SnapshotEnd. An incomplete snapshot is invalid.
       A client or watch that has a named principal is preceded by a SnapshotAccess with that name.
       Each record fits one fragment. Times are milliseconds of log time unless stated otherwise.
@@ -206,6 +207,11 @@
         <field name="clientId" id="1" type="int64" description="The client"/>
         <field name="requestId" id="2" type="int64" description="An Acquire with this ID, or one just below it, is a late copy"/>
         <field name="idleSinceMs" id="3" type="int64" description="When the client was last active"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotEpoch" id="33" description="The cluster's place among its resizes; from feature level 7">
+        <field name="termBase" id="1" type="int64" description="Added to each Raft term, so that terms go on rising after a resize"/>
+        <field name="retiredFor" id="2" type="int64" description="The plan of the resize that has ended this cluster, or 0"/>
     </sbe:message>
 
     <sbe:message name="SnapshotLimits" id="23" description="The limits of the lease table, if they were ever changed">

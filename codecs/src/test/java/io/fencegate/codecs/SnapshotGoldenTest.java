@@ -14,6 +14,7 @@ import io.fencegate.codecs.snapshot.SnapshotClientLabelEncoder;
 import io.fencegate.codecs.snapshot.SnapshotClockEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedEncoder;
+import io.fencegate.codecs.snapshot.SnapshotEpochEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsEncoder;
 import io.fencegate.codecs.snapshot.SnapshotFeaturesEncoder;
 import io.fencegate.codecs.snapshot.SnapshotForgottenEncoder;
@@ -258,6 +259,13 @@ class SnapshotGoldenTest {
     }
 
     private void encodeFeatures() {
+        put(
+                "SnapshotEpoch",
+                new SnapshotEpochEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .termBase(1)
+                        .retiredFor(2)
+                        .encodedLength());
         put(
                 "SnapshotRetired",
                 new SnapshotRetiredEncoder()

@@ -18,6 +18,7 @@ import io.fencegate.replica.transfer.MemberJournalFiles;
 import io.fencegate.storage.recovery.ScopeMismatchException;
 import io.fencegate.storage.recovery.SealKeyMissingException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * A member of a replicated gateway running in this process, with its own media driver. If its journal or its Raft
@@ -147,6 +148,11 @@ public final class GatewayMember implements AutoCloseable {
     public long fenceHighest() {
         final ReplicaService service = latest;
         return service != null && service.hasOpened() ? service.fenceHighest() : fenceHighestBefore;
+    }
+
+    /** {@return the service of the current run, through which a resize retires the log; empty during a restart} */
+    public Optional<ReplicaService> service() {
+        return Optional.ofNullable(supervisor.running()).map(HostedReplica::replicaService);
     }
 
     /** {@return the positions of this member's Raft log and snapshots, at most about a second old} */

@@ -13,7 +13,7 @@ import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.NodeSupervisor;
 import io.fencegate.cluster.aeron.ConsensusSessions;
 import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
-import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.quorum.Confirmations;
 import io.fencegate.cluster.quorum.QuorumState;
 import io.fencegate.codecs.idle.WakeSignal;
@@ -47,7 +47,8 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
     private HostedReplica(final MemberConfig config, final NodeListener listener, final String journalDefect) {
         this.config = config;
         final int memberId = config.node().memberId();
-        staleLeaders = new StaleLeaderFilter(config.node().members().size(), this::stepsDownAtLaterVote);
+        staleLeaders = new StaleLeaderFilter(
+                config.node().members().size(), config.node().consensusStreamId(), this::stepsDownAtLaterVote);
         memberContext = new MemberContext(
                 config.gateway(),
                 new QuorumState(),
@@ -66,6 +67,7 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
         service = new ReplicaService(
                 memberContext,
                 () -> peersOf(config, node.clusterId()),
+                () -> node.origin(),
                 new JournalSeeding.Start(
                         config.floor(), config.gateway().scope().partition(), journalDefect),
                 notice -> listener.onProgress(memberId, "member " + memberId + " " + notice));
@@ -130,14 +132,13 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
     }
 
     @Override
-    public void configure(final MediaDriver.Context context) {
+    public void configure(final MediaDriver.Context context, final NodeConfig own) {
         ValidatingReceiveEndpoint.addFilter(context, staleLeaders);
     }
 
     @Override
     public void configure(final ConsensusModule.Context context) {
-        final List<String> endpoints =
-                MemberAddress.consensusEndpoints(config.node().members());
+        final List<String> endpoints = node.consensusEndpoints();
         // Aeron requires a UDP ingress, but only the member's own IPC session is admitted.
         context.ingressChannel("aeron:udp?term-length=64k|endpoint=localhost:0")
                 .isIpcIngressAllowed(true)
@@ -185,7 +186,7 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
     }
 
     static Peers peersOf(final MemberConfig config, final long clusterId) {
-        final List<InetSocketAddress> addresses = config.node().members().stream()
+        final List<InetSocketAddress> addresses = config.node().current().stream()
                 .map(member -> InetSocketAddress.createUnresolved(member.bindHost(), member.archivePort()))
                 .toList();
         return new Peers(clusterId, config.node().memberId(), addresses);

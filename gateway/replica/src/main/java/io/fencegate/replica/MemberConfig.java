@@ -8,6 +8,7 @@ import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.cluster.config.ThreadingConfig;
+import io.fencegate.cluster.config.Topology;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.GatewayConfig;
@@ -42,17 +43,16 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor, 
             .withLogBudget(1L << 30)
             .withLagLengthMax(HostedReplica.LOG_TERM_LENGTH);
 
-    /** Validates the cluster's size, and fits the gateway's settings to the node. */
+    /** Fits the gateway's settings to the node. An only member always leads, so it takes IPC sessions too. */
     public MemberConfig {
-        if (node.members().size() < 3) {
-            throw new IllegalArgumentException("a replicated gateway has 3 or 5 members: members="
-                    + node.members().size());
-        }
         final MemberAddress self = node.self();
         final JournalConfig journal = gateway.journal();
         gateway = new GatewayConfig(
                 node.storage().aeronDirectory().toString(),
-                new Endpoints(false, self.endpoint(self.ingressPort()), self.endpoint(self.ingressPort() + 1)),
+                new Endpoints(
+                        node.members().size() == 1,
+                        self.endpoint(self.ingressPort()),
+                        self.endpoint(self.ingressPort() + 1)),
                 new JournalConfig(
                                 journalOf(node.storage().directory()),
                                 journal.segmentLength(),
@@ -140,15 +140,34 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor, 
      */
     public MemberConfig withNode(
             final StorageConfig storage, final ThreadingConfig threading, final MaintenanceConfig maintenance) {
-        final NodeConfig other =
-                new NodeConfig(ROLE, node.memberId(), node.members(), storage, node.timings(), threading, maintenance);
+        final NodeConfig other = new NodeConfig(
+                ROLE,
+                node.memberId(),
+                node.members(),
+                storage,
+                node.timings(),
+                threading,
+                maintenance,
+                node.topology());
         return new MemberConfig(other, gateway, floor, eventLoop);
     }
 
     /** Returns a copy with other heartbeat and election timeouts. */
     public MemberConfig withTimings(final ClusterTimings timings) {
         final NodeConfig other = new NodeConfig(
-                ROLE, node.memberId(), node.members(), node.storage(), timings, node.threading(), node.maintenance());
+                ROLE,
+                node.memberId(),
+                node.members(),
+                node.storage(),
+                timings,
+                node.threading(),
+                node.maintenance(),
+                node.topology());
         return new MemberConfig(other, gateway, floor, eventLoop);
+    }
+
+    /** Returns a copy whose cluster can change its members. */
+    public MemberConfig withTopology(final Topology topology) {
+        return new MemberConfig(node.with(topology), gateway, floor, eventLoop);
     }
 }

@@ -10,7 +10,7 @@ import io.fencegate.cluster.NodeSupervisor;
 import io.fencegate.cluster.aeron.ConsensusSessions;
 import io.fencegate.cluster.aeron.SessionBindings;
 import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
-import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.login.LoginAuthenticator;
 import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.cluster.login.RemovedPrincipals;
@@ -28,6 +28,7 @@ import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;
+import io.fencegate.sequencer.service.Retirement;
 import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.transport.driver.server.ValidatingReceiveEndpoint;
@@ -43,8 +44,8 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     private final ClusteredService service;
     private final SequencerCounters counters;
     private final int featureLevel;
-    private final StaleLeaderFilter staleLeaders;
     private Supplier<String> bootstrapObstacle = () -> "";
+    private volatile StaleLeaderFilter staleLeaders;
     private volatile ClusterNode node;
     private volatile int featureLevelReported = FeatureLevel.INITIAL;
 
@@ -59,7 +60,6 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
             final SequencerCounters counters,
             final int featureLevel) {
         this.featureLevel = featureLevel;
-        staleLeaders = new StaleLeaderFilter(config.members().size(), this::doAllConfirm);
         this.config = config;
         this.service = service;
         this.counters = counters;
@@ -113,6 +113,18 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     @Override
     public void onDriverLaunched(final ClusterNode launched) {
         node = launched;
+        if (service instanceof SequencerService leases) {
+            leases.origin(launched::origin);
+        }
+    }
+
+    Retirement retirement() {
+        return ((SequencerService) service).retirement();
+    }
+
+    /** Returns whether no later leader can lack the log up to a position that this node has applied. */
+    boolean hasConfirmed(final long logPosition) {
+        return !confirms() || logPosition <= quorum.confirmedPosition();
     }
 
     @Override
@@ -128,8 +140,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
         context.maxConcurrentSessions(config.load().sessionsMax() + SessionLimit.CONNECTING_MAX)
                 .isIpcIngressAllowed(config.members().size() == 1);
         if (confirms()) {
-            final List<String> endpoints =
-                    MemberAddress.consensusEndpoints(MemberEndpoints.addresses(config.members()));
+            final List<String> endpoints = node.consensusEndpoints();
             context.clusterTimeConsumerSupplier(consensus -> new Confirmations(
                     consensus, endpoints, staleLeaders, () -> false, quorum, node.newHandOver(), serviceSignal::wake));
         }
@@ -145,8 +156,9 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     }
 
     @Override
-    public void configure(final MediaDriver.Context context) {
+    public void configure(final MediaDriver.Context context, final NodeConfig own) {
         if (confirms()) {
+            staleLeaders = new StaleLeaderFilter(own.members().size(), own.consensusStreamId(), this::doAllConfirm);
             ValidatingReceiveEndpoint.addFilter(context, staleLeaders);
         }
     }

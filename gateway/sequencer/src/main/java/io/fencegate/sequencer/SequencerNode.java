@@ -5,16 +5,19 @@ import io.aeron.cluster.service.ClusteredService;
 import io.fencegate.cluster.DirectoryInUseException;
 import io.fencegate.cluster.NodeLauncher;
 import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.config.Topology;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.membership.LogPositions;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.muster.LogExtent;
+import io.fencegate.sequencer.service.Retirement;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.upkeep.Readiness;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -96,8 +99,31 @@ public final class SequencerNode implements AutoCloseable {
             final SelfRepair repair,
             final Supplier<String> bootstrapObstacle,
             final StopListener listener) {
+        return launch(config, bindHost, repair, bootstrapObstacle, Topology.FIXED, listener);
+    }
+
+    /**
+     * Internal: like {@link #launch(SequencerConfig, String, SelfRepair, Supplier, StopListener)}, for a node whose
+     * cluster can change its members.
+     *
+     * @param config the node's configuration
+     * @param bindHost the local address on which it binds its ports
+     * @param repair the log budget
+     * @param bootstrapObstacle returns why no new cluster may form now, or an empty string; any thread calls it
+     * @param topology the cluster's epoch and current addresses
+     * @param listener notified of a failure that the node cannot repair
+     * @return the running node; the caller must close it
+     */
+    public static SequencerNode launch(
+            final SequencerConfig config,
+            final String bindHost,
+            final SelfRepair repair,
+            final Supplier<String> bootstrapObstacle,
+            final Topology topology,
+            final StopListener listener) {
         final NodeConfig node = config.toNodeConfig(UnaryOperator.identity(), repair.logBudget())
-                .boundTo(bindHost);
+                .boundTo(bindHost)
+                .with(topology);
         return launchAll(
                         List.of(config),
                         List.of(node),
@@ -226,6 +252,26 @@ public final class SequencerNode implements AutoCloseable {
      */
     public SequencerCounters counters() {
         return runs.latest().counters();
+    }
+
+    /**
+     * Internal: returns the means to end the log for a resize.
+     *
+     * @return that of the node's latest run
+     */
+    public Retirement retirement() {
+        return runs.latest().retirement();
+    }
+
+    /**
+     * Internal: returns what the retired sequencer leaves, if this node leads and a majority has confirmed it.
+     *
+     * @return empty until then
+     */
+    public Optional<Retirement.Outcome> finalState() {
+        final HostedSequencer run = runs.latest();
+        return Optional.ofNullable(run.retirement().outcome())
+                .filter(outcome -> run.hasConfirmed(outcome.logPosition()));
     }
 
     /** {@return the number of errors in the node's components since launch, excluding warnings} */

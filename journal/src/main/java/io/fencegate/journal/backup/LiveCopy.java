@@ -38,7 +38,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>If retention removes a segment that was not open yet, or the gateway restarts, these steps are repeated. Complete
  * segments and kept files are copied only once, so a later round has only the newest ones left. A concurrent truncation can still
- * corrupt the copy, so the caller verifies it. Each instance makes one copy.
+ * corrupt the copy, so the caller verifies it. A further run brings the copy up to date in the same way.
  */
 public final class LiveCopy {
     /** The most segments that are held open at once. Each takes two file descriptors. */
@@ -136,6 +136,8 @@ public final class LiveCopy {
      */
     public End run(final EndFinder endFinder) throws IOException {
         for (int round = 0; round < ROUNDS_MAX; round++) {
+            discard(copiedForRound);
+            copiedForRound.clear();
             try {
                 final End end = tryRound(endFinder);
                 if (end != null) {
@@ -149,8 +151,6 @@ public final class LiveCopy {
                 close(openKept);
                 openKept.clear();
             }
-            discard(copiedForRound);
-            copiedForRound.clear();
         }
         throw new IOException("the journal's files were removed faster than they could be copied, " + ROUNDS_MAX
                 + " times; let retention keep more history");

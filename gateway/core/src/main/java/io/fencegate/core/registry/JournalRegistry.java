@@ -143,6 +143,11 @@ public final class JournalRegistry {
         return new Standing(outcome, stored, progressOf(stored), token, nowMs, hasForgotten);
     }
 
+    /** Notes that the servers which have checked in are stopped, as after a resize. Their stamps stay. */
+    public void onServersStopped() {
+        progress.replaceAll((partition, before) -> before.ofChild(true));
+    }
+
     /** Restores the revision and the gaps from a snapshot. */
     public void restore(final long snapshotRevision, final boolean snapshotHasGaps) {
         revision = snapshotRevision;

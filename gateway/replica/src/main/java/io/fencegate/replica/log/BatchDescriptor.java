@@ -19,11 +19,17 @@ final class BatchDescriptor {
     /** Version 1 of a log entry. */
     static final int BATCH_FORMAT = 0x4647_0201;
 
+    /** The entry that retires the log for a resize. It has nothing after its format. */
+    static final int RETIRE_FORMAT = 0x4647_0202;
+
     /** Version 1 of a snapshot. */
     static final int SNAPSHOT_FORMAT = 0x4647_0301;
 
     /** Version 2 of a snapshot, used only inside an atomic batch. */
     static final int SNAPSHOT_IN_BATCH_FORMAT = 0x4647_0302;
+
+    /** A snapshot of a retired log, with the fields of version 1. */
+    static final int SNAPSHOT_RETIRED_FORMAT = 0x4647_0303;
 
     static final int PREVIOUS_FINGERPRINT_OFFSET = 4;
     static final int JOURNAL_ID_OFFSET = 8;

@@ -46,6 +46,18 @@ public final class LogAdapter {
         return buffer.getLong(offset + BARRIER_OFFSET, LITTLE_ENDIAN);
     }
 
+    /** Returns the entry that retires the log. No later leader serves, so the journal's last record is final. */
+    public static DirectBuffer retireEntry() {
+        final UnsafeBuffer entry = new UnsafeBuffer(new byte[Integer.BYTES]);
+        entry.putInt(0, BatchDescriptor.RETIRE_FORMAT, LITTLE_ENDIAN);
+        return entry;
+    }
+
+    /** Returns whether an entry is that of {@link #retireEntry}, which must not be applied. */
+    public static boolean retires(final DirectBuffer buffer, final int offset, final int length) {
+        return length == Integer.BYTES && buffer.getInt(offset, LITTLE_ENDIAN) == BatchDescriptor.RETIRE_FORMAT;
+    }
+
     static void requireFormat(final DirectBuffer buffer, final int offset, final int length, final int format) {
         if (length < HEADER_LENGTH || buffer.getInt(offset, LITTLE_ENDIAN) != format) {
             throw new UnfitMemberException("the cluster's log or snapshot has a format that this release cannot read;"

@@ -7,6 +7,7 @@ import static io.fencegate.replica.log.BatchDescriptor.PREVIOUS_FINGERPRINT_OFFS
 import static io.fencegate.replica.log.BatchDescriptor.PREVIOUS_POSITION_OFFSET;
 import static io.fencegate.replica.log.BatchDescriptor.SNAPSHOT_FORMAT;
 import static io.fencegate.replica.log.BatchDescriptor.SNAPSHOT_IN_BATCH_FORMAT;
+import static io.fencegate.replica.log.BatchDescriptor.SNAPSHOT_RETIRED_FORMAT;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.fencegate.journal.queue.RecordAdapter;
@@ -23,8 +24,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param point the last record that the log had delivered
  * @param writerSession the cluster session whose entries count, or {@link #NO_SESSION}
  * @param partialBatch the records after {@code point} of an atomic batch whose rest follows in the log; usually empty
+ * @param isRetired whether a resize has ended the log, so that no leader serves
  */
-public record ReplicaSnapshot(LogPoint point, long writerSession, DirectBuffer partialBatch) {
+public record ReplicaSnapshot(LogPoint point, long writerSession, DirectBuffer partialBatch, boolean isRetired) {
     public static final long NO_SESSION = -1;
 
     /** The state at the start of the log. */
@@ -34,12 +36,17 @@ public record ReplicaSnapshot(LogPoint point, long writerSession, DirectBuffer p
 
     /** Creates a snapshot that is not inside an atomic batch. */
     public ReplicaSnapshot(final LogPoint point, final long writerSession) {
-        this(point, writerSession, new UnsafeBuffer(new byte[0]));
+        this(point, writerSession, new UnsafeBuffer(new byte[0]), false);
     }
 
     /** Takes a snapshot of a state whose journal is synced. */
     public static ReplicaSnapshot of(final ReplicaState state, final long writerSession) {
-        return new ReplicaSnapshot(state.logged(), writerSession, state.partialBatch());
+        return new ReplicaSnapshot(state.logged(), writerSession, state.partialBatch(), false);
+    }
+
+    /** Returns a copy for a retired log. The rest of an atomic batch can no longer follow. */
+    public ReplicaSnapshot retired() {
+        return new ReplicaSnapshot(point, writerSession, NONE.partialBatch, true);
     }
 
     /** Returns whether a snapshot's first {@code length} bytes are all of it. */
@@ -62,7 +69,9 @@ public record ReplicaSnapshot(LogPoint point, long writerSession, DirectBuffer p
      */
     public static ReplicaSnapshot decode(final DirectBuffer buffer, final int offset, final int length) {
         final boolean isInBatch = isInBatch(buffer, offset, length);
-        LogAdapter.requireFormat(buffer, offset, length, isInBatch ? SNAPSHOT_IN_BATCH_FORMAT : SNAPSHOT_FORMAT);
+        final boolean isRetired =
+                length >= Integer.BYTES && buffer.getInt(offset, LITTLE_ENDIAN) == SNAPSHOT_RETIRED_FORMAT;
+        LogAdapter.requireFormat(buffer, offset, length, formatOf(isInBatch, isRetired));
         final byte[] records = new byte[isInBatch ? length - PARTIAL_BATCH_OFFSET : 0];
         if (isInBatch) {
             buffer.getBytes(offset + PARTIAL_BATCH_OFFSET, records);
@@ -72,7 +81,14 @@ public record ReplicaSnapshot(LogPoint point, long writerSession, DirectBuffer p
                 buffer.getLong(offset + PREVIOUS_POSITION_OFFSET, LITTLE_ENDIAN),
                 buffer.getInt(offset + PREVIOUS_FINGERPRINT_OFFSET, LITTLE_ENDIAN));
         return new ReplicaSnapshot(
-                point, buffer.getLong(offset + BARRIER_OFFSET, LITTLE_ENDIAN), new UnsafeBuffer(records));
+                point, buffer.getLong(offset + BARRIER_OFFSET, LITTLE_ENDIAN), new UnsafeBuffer(records), isRetired);
+    }
+
+    private static int formatOf(final boolean isInBatch, final boolean isRetired) {
+        if (isRetired) {
+            return SNAPSHOT_RETIRED_FORMAT;
+        }
+        return isInBatch ? SNAPSHOT_IN_BATCH_FORMAT : SNAPSHOT_FORMAT;
     }
 
     /** Makes a state that was just recovered continue the log after this snapshot. */
@@ -99,7 +115,7 @@ public record ReplicaSnapshot(LogPoint point, long writerSession, DirectBuffer p
         final int length = partialBatch.capacity();
         final UnsafeBuffer buffer =
                 new UnsafeBuffer(new byte[length == 0 ? HEADER_LENGTH : PARTIAL_BATCH_OFFSET + length]);
-        buffer.putInt(0, length == 0 ? SNAPSHOT_FORMAT : SNAPSHOT_IN_BATCH_FORMAT, LITTLE_ENDIAN);
+        buffer.putInt(0, formatOf(length > 0, isRetired), LITTLE_ENDIAN);
         buffer.putInt(PREVIOUS_FINGERPRINT_OFFSET, point.fingerprint(), LITTLE_ENDIAN);
         buffer.putLong(JOURNAL_ID_OFFSET, point.journalId(), LITTLE_ENDIAN);
         buffer.putLong(PREVIOUS_POSITION_OFFSET, point.position(), LITTLE_ENDIAN);

@@ -3,6 +3,7 @@ package io.fencegate.replica.service;
 import io.aeron.cluster.service.Cluster;
 import io.fencegate.cluster.rules.QuorumTracker;
 import io.fencegate.replica.log.Leadership;
+import io.fencegate.replica.log.LogAdapter;
 import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.transfer.LeaderStatus;
 import io.fencegate.storage.line.ResourceInquiry;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 
 /**
  * Starts and ends this member's periods of leadership, and does the leader's part of each duty cycle.
@@ -40,6 +42,8 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
     private volatile long acknowledgedPosition;
     private volatile boolean isServing;
     private volatile boolean isNumbered;
+    private volatile boolean isRetirementRequested;
+    private volatile boolean isRetirementConfirmed;
 
     LeaderRole(final MemberContext context, final Replica replica, final Consumer<String> progress) {
         this.context = context;
@@ -79,7 +83,29 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
         if (leadership == null) {
             return 0;
         }
+        if (isServing && isRetirementRequested) {
+            return retire();
+        }
         return assignOffsets() + completeInquiry() + respondWithEnd() + leadership.flush(session);
+    }
+
+    /** Any thread. The sequencer has decided the resize, so the request is never withdrawn. */
+    void requestRetirement() {
+        isRetirementRequested = true;
+        context.wakeService().run();
+    }
+
+    boolean isRetirementConfirmed() {
+        return isRetirementConfirmed;
+    }
+
+    /** The entry is its session's last. The next session finds the log retired, or else proposes it again. */
+    private int retire() {
+        final DirectBuffer entry = LogAdapter.retireEntry();
+        if (session.tryAppend(entry, 0, entry.capacity())) {
+            resign();
+        }
+        return 1;
     }
 
     /** Whether the event loop should read more requests before the next log entry is sent. */
@@ -170,7 +196,9 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
                 progress.accept("has assigned offsets to all resources: position=" + acknowledgedPosition);
             }
         }
-        if (!isServing && leadership.acknowledgedBarrier() > 0) {
+        if (replica.journal().isRetired()) {
+            isRetirementConfirmed |= leadership.acknowledgedBarrier() > 0;
+        } else if (!isServing && leadership.acknowledgedBarrier() > 0) {
             replica.agents().line().lead(leadership.rules());
             isServing = true;
             progress.accept("is the leader: term=" + term + " position=" + acknowledgedPosition);

@@ -35,6 +35,7 @@ final class MemberJournal implements ReplicaJournal, Donor {
     private final Journal journal;
     private final JournalAppender appender;
     private final Runnable idle;
+    private volatile LogPoint retiredEnd = LogPoint.NONE;
     private long intervalLength;
     private long syncedNs = System.nanoTime();
 
@@ -110,6 +111,22 @@ final class MemberJournal implements ReplicaJournal, Donor {
         while (journal.syncedPosition() < appender.position()) {
             idle.run();
         }
+    }
+
+    /** Records the last record of the retired log, up to which the journal is synced. */
+    void onRetired(final LogPoint end) {
+        retiredEnd = end;
+    }
+
+    boolean isRetired() {
+        return retiredEnd != LogPoint.NONE;
+    }
+
+    @Override
+    public LogPoint retiredEnd() {
+        // A journal that goes on beyond the log has diverged.
+        final LogPoint end = retiredEnd;
+        return end.position() == journal.position() ? end : LogPoint.NONE;
     }
 
     @Override

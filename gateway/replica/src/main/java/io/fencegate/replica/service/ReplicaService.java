@@ -11,16 +11,19 @@ import io.aeron.logbuffer.Header;
 import io.fencegate.replica.backup.PeersFile;
 import io.fencegate.replica.log.LogAdapter;
 import io.fencegate.replica.log.ReplicaSnapshot;
+import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.transfer.JournalSeeding;
 import io.fencegate.replica.transfer.JournalServer;
 import io.fencegate.replica.transfer.MemberJournalFiles;
 import io.fencegate.replica.transfer.Peers;
 import io.fencegate.storage.line.EventLoopAgent;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A member's service. It applies the log to the journal, and between entries it runs the gateway's event loop, which
@@ -40,6 +43,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     private final LogAdapter log = new LogAdapter();
     private final MemberContext context;
     private final Supplier<Peers> peers;
+    private final Supplier<Optional<byte[]>> origin;
     private final JournalSeeding.Start start;
     private final Consumer<String> progress;
     private final Replica replica;
@@ -62,16 +66,19 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
      * Creates the service; it opens its journal when the cluster starts it.
      *
      * @param peers called once the member belongs to a cluster
+     * @param origin returns the snapshot with which the log begins after a resize; called only if there is no other
      * @param start how to obtain the journal
      * @param progress receives one-line notices
      */
     public ReplicaService(
             final MemberContext context,
             final Supplier<Peers> peers,
+            final Supplier<Optional<byte[]>> origin,
             final JournalSeeding.Start start,
             final Consumer<String> progress) {
         this.context = context;
         this.peers = peers;
+        this.origin = origin;
         this.start = start;
         this.progress = progress;
         replica = new Replica(context);
@@ -104,6 +111,28 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         return replica.state().fenceHighest();
     }
 
+    /** Has this member retire the log if it leads, or as soon as it does. Any thread. */
+    public void requestRetirement() {
+        leader.requestRetirement();
+    }
+
+    /** {@return the last record of a retired log once this member's journal is synced up to it, or else none; any thread} */
+    public LogPoint retiredEnd() {
+        return hasOpened ? replica.journal().retiredEnd() : LogPoint.NONE;
+    }
+
+    /** {@return whether this member has led the retired log, and a majority has confirmed that; any thread} */
+    public boolean isRetirementConfirmed() {
+        return leader.isRetirementConfirmed();
+    }
+
+    /** Stores the members' current addresses for backups. Any thread. */
+    public void onPeersMoved() {
+        if (isOpen) {
+            peersFile.write(peers.get());
+        }
+    }
+
     /** Ends a wait for a peer's journal, so that the service thread can be stopped. Any thread. */
     public void cancelSeeding() {
         isCancelled = true;
@@ -113,7 +142,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     @Override
     public void onStart(final Cluster startedCluster, final Image snapshotImage) {
         cluster = startedCluster;
-        final ReplicaSnapshot snapshot = snapshotImage == null ? ReplicaSnapshot.NONE : load(snapshotImage);
+        final ReplicaSnapshot snapshot = snapshotImage == null ? loadOrigin() : load(snapshotImage);
         writerSession = snapshot.writerSession();
 
         final Peers members = peers.get();
@@ -126,6 +155,10 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
             seeding.close();
         }
         replica.open(seeding, snapshot, leader, this::idle);
+        if (snapshot.isRetired()) {
+            // Recovery has synced the journal.
+            replica.journal().onRetired(snapshot.point());
+        }
         server.offer(replica.journal(), start.partition(), leader);
         peersFile.write(members);
         eventLoop = replica.agents().line();
@@ -155,7 +188,12 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
             final int offset,
             final int length,
             final Header header) {
-        if (session != null && session.id() == writerSession) {
+        if (session == null || session.id() != writerSession) {
+            return;
+        }
+        if (LogAdapter.retires(buffer, offset, length)) {
+            retire();
+        } else {
             final long barrier = log.apply(replica.state(), buffer, offset, length);
             batchPosition = cluster.logPosition();
             leader.onApplied(writerSession, batchPosition, barrier);
@@ -189,8 +227,8 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
         replica.journal().awaitSync();
-        final DirectBuffer snapshot =
-                ReplicaSnapshot.of(replica.state(), writerSession).encode();
+        final ReplicaSnapshot state = ReplicaSnapshot.of(replica.state(), writerSession);
+        final DirectBuffer snapshot = (replica.journal().isRetired() ? state.retired() : state).encode();
         int offset = 0;
         while (offset < snapshot.capacity()) {
             final int length = Math.min(snapshot.capacity() - offset, snapshotPublication.maxPayloadLength());
@@ -230,6 +268,18 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
             isOpen = false;
             CloseHelper.closeAll(server == null ? null : peersFile::delete, server, replica);
         }
+    }
+
+    /** A resize deletes the log, which until then is the only synced copy of the journal's last records. */
+    private void retire() {
+        replica.journal().awaitSync();
+        replica.journal().onRetired(replica.state().logged());
+    }
+
+    private ReplicaSnapshot loadOrigin() {
+        return origin.get()
+                .map(bytes -> ReplicaSnapshot.decode(new UnsafeBuffer(bytes), 0, bytes.length))
+                .orElse(ReplicaSnapshot.NONE);
     }
 
     /** Lets a follower confirm, once it knows that both its log and its journal are the leader's. */

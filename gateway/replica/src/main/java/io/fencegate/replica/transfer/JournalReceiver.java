@@ -7,8 +7,8 @@ import io.fencegate.replica.state.LogPoint;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.SyncFailedException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -25,6 +25,7 @@ final class JournalReceiver implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 1000;
 
     private final Socket socket = new Socket();
+    private final Set<Path> received = new HashSet<>();
     private DataInputStream in;
     private DataOutputStream out;
 
@@ -49,25 +50,50 @@ final class JournalReceiver implements AutoCloseable {
 
     LogPoint queryEnd(final InetSocketAddress peer, final long clusterId) throws IOException {
         request(peer, Transfer.END_QUERY, clusterId);
-        return new LogPoint(in.readLong(), in.readLong(), in.readInt());
+        return Transfer.readPoint(in);
+    }
+
+    void connectForPasses(final InetSocketAddress peer, final long clusterId) throws IOException {
+        request(peer, Transfer.PASSES_MAGIC, clusterId);
+    }
+
+    /** Brings the directory up to date. Returns the end of the peer's log if that was retired before, and else zeros. */
+    LogPoint pass(final Path directory) throws IOException {
+        socket.setSoTimeout(Transfer.READ_TIMEOUT_MS);
+        out.writeBoolean(true);
+        final LogPoint end = Transfer.readPoint(in);
+        receiveFiles(directory);
+        return end;
     }
 
     /** Makes the directory a synced copy of the peer's journal. Files that it already has are not sent again. */
     void copyTo(final Path directory) throws IOException {
         socket.setSoTimeout(Transfer.READ_TIMEOUT_MS);
         out.writeBoolean(true);
-        final Set<Path> received = new HashSet<>(Set.of(directory));
+        receiveFiles(directory);
+    }
+
+    private void receiveFiles(final Path directory) throws IOException {
+        final Set<Path> changed = new HashSet<>();
         for (String name = in.readUTF(); !name.isEmpty(); name = in.readUTF()) {
+            if (name.startsWith(Transfer.DISCARD)) {
+                received.remove(directory.resolve(name.substring(Transfer.DISCARD.length())));
+                continue;
+            }
             if (!Transfer.FILE_NAME.matcher(name).matches()) {
                 throw new IOException("the peer sent a file that is no part of a journal");
             }
             final Path file = directory.resolve(name);
             receive(file, in.readLong());
-            for (Path path = file; !path.equals(directory); path = path.getParent()) {
-                received.add(path);
+            received.add(file);
+            addParents(file, directory, changed);
+        }
+        deleteOthers(directory, changed);
+        for (final Path path : changed) {
+            if (Files.isDirectory(path)) {
+                JournalDirectory.sync(path);
             }
         }
-        keepOnly(directory, received);
     }
 
     @Override
@@ -92,7 +118,7 @@ final class JournalReceiver implements AutoCloseable {
         out.writeLong(mayBeEqual ? Transfer.checksum(file, length) : Transfer.NO_FILE);
         final boolean isSent = in.readBoolean();
         Files.createDirectories(file.getParent());
-        try (FileOutputStream bytes = new FileOutputStream(file.toFile(), !isSent)) {
+        try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
             if (isSent) {
                 receiveChunks(bytes);
             }
@@ -104,27 +130,39 @@ final class JournalReceiver implements AutoCloseable {
         }
     }
 
-    private void receiveChunks(final FileOutputStream bytes) throws IOException {
+    private void receiveChunks(final RandomAccessFile bytes) throws IOException {
         final byte[] chunk = new byte[Transfer.CHUNK_LENGTH];
         for (int count = in.readInt(); count != 0; count = in.readInt()) {
-            if (count < 0 || count > chunk.length) {
+            if (count > chunk.length || bytes.getFilePointer() - count > bytes.length()) {
                 throw new IOException("the peer sent an invalid chunk: length=" + count);
             }
-            in.readFully(chunk, 0, count);
-            bytes.write(chunk, 0, count);
+            if (count < 0) {
+                bytes.seek(bytes.getFilePointer() - count);
+            } else {
+                in.readFully(chunk, 0, count);
+                bytes.write(chunk, 0, count);
+            }
+        }
+        bytes.setLength(bytes.getFilePointer());
+    }
+
+    private static void addParents(final Path file, final Path directory, final Set<Path> parents) {
+        for (Path path = file.getParent(); path != null && path.startsWith(directory); path = path.getParent()) {
+            parents.add(path);
         }
     }
 
-    private static void keepOnly(final Path directory, final Set<Path> received) throws IOException {
+    private void deleteOthers(final Path directory, final Set<Path> changed) throws IOException {
+        final Set<Path> kept = new HashSet<>(received);
+        received.forEach(file -> addParents(file, directory, kept));
         final List<Path> childrenFirst;
         try (Stream<Path> paths = Files.walk(directory)) {
             childrenFirst = paths.sorted(Comparator.reverseOrder()).toList();
         }
         for (final Path path : childrenFirst) {
-            if (!received.contains(path)) {
+            if (!kept.contains(path) && !path.equals(directory)) {
                 Files.delete(path);
-            } else if (Files.isDirectory(path)) {
-                JournalDirectory.sync(path);
+                changed.add(path.getParent());
             }
         }
     }

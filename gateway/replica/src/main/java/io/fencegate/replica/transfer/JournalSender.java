@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
+import org.agrona.collections.IntArrayList;
 
 /** Sends a {@link LiveCopy} of a journal while it is being written, checkpointed and trimmed. */
 final class JournalSender implements LiveCopy.Target {
@@ -26,6 +27,12 @@ final class JournalSender implements LiveCopy.Target {
     private final JournalDirectory journal;
     private final DataInputStream in;
     private final DataOutputStream out;
+    private final LiveCopy copy;
+
+    /** The checksums of the chunks of the segment that was open in the last pass. Null if there are no passes. */
+    private IntArrayList sentChunks;
+
+    private String sentSegment = "";
 
     /** The offset of the terminator in the file being sent, if the gateway may have appended there since. */
     private long zerosFrom;
@@ -34,10 +41,20 @@ final class JournalSender implements LiveCopy.Target {
         journal = new JournalDirectory(directory);
         this.in = in;
         this.out = out;
+        copy = new LiveCopy(journal.root(), this);
+    }
+
+    /** Sends a pass whenever the receiver asks for one. */
+    void sendPasses(final Donor donor) throws IOException {
+        sentChunks = new IntArrayList();
+        while (in.read() > 0) {
+            Transfer.write(donor.retiredEnd(), out);
+            send(donor);
+        }
     }
 
     void send(final Donor donor) throws IOException {
-        new LiveCopy(journal.root(), this).run(() -> endOf(donor));
+        copy.run(() -> endOf(donor));
         final Path origin = journal.writerOrigin();
         if (Files.exists(origin)) {
             try (FileChannel channel = FileChannel.open(origin)) {
@@ -67,19 +84,36 @@ final class JournalSender implements LiveCopy.Target {
     }
 
     @Override
-    public void discard(final String name) {
-        // The receiver keeps it. Readers ignore superseded files, and its next checkpoint or retention removes them.
+    public void discard(final String name) throws IOException {
+        // Otherwise the receiver keeps it. Readers ignore superseded files, and its next checkpoint or retention
+        // removes them.
+        if (sentChunks != null) {
+            out.writeUTF(Transfer.DISCARD + name);
+        }
     }
 
     private void sendChunks(final SourceFile file, final long length) throws IOException {
-        long offset = 0;
+        final IntArrayList sent = file.name().equals(sentSegment) ? sentChunks : new IntArrayList();
+        final IntArrayList checksums = new IntArrayList();
         int count;
-        do {
-            count = readChunk(file, offset, length);
-            out.writeInt(count);
-            out.write(chunk.array(), 0, count);
-            offset += count;
-        } while (count > 0);
+        for (long offset = 0; (count = readChunk(file, offset, length)) > 0; offset += count) {
+            final int index = checksums.size();
+            final CRC32C crc = new CRC32C();
+            crc.update(chunk.array(), 0, count);
+            checksums.addInt((int) crc.getValue());
+            // The last chunk of a pass may be short, and so is never kept.
+            if (index < sent.size() - 1 && sent.getInt(index) == checksums.getInt(index)) {
+                out.writeInt(-count);
+            } else {
+                out.writeInt(count);
+                out.write(chunk.array(), 0, count);
+            }
+        }
+        out.writeInt(0);
+        if (sentChunks != null && zerosFrom != Long.MAX_VALUE) {
+            sentSegment = file.name();
+            sentChunks = checksums;
+        }
     }
 
     private long checksum(final SourceFile file, final long length) throws IOException {

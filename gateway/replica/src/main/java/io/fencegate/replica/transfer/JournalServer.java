@@ -118,14 +118,16 @@ public final class JournalServer implements AutoCloseable {
             }
             if (magic == Transfer.MAGIC) {
                 sendJournal(in, out);
+            } else if (magic == Transfer.PASSES_MAGIC && donor != null) {
+                // The receiver verifies its first pass, which takes as long as the journal is large.
+                socket.setSoTimeout(0);
+                socket.setKeepAlive(true);
+                new JournalSender(files.journal(), in, out).sendPasses(donor);
             } else if (magic == Transfer.PARTITION_QUERY && donor != null) {
                 out.writeInt(partition.index());
                 out.writeInt(partition.count());
             } else if (magic == Transfer.END_QUERY) {
-                final LogPoint end = donor == null ? LogPoint.NONE : awaitEnd();
-                out.writeLong(end.journalId());
-                out.writeLong(end.position());
-                out.writeInt(end.fingerprint());
+                Transfer.write(donor == null ? LogPoint.NONE : awaitEnd(), out);
             }
             out.flush();
         } catch (final IOException | UncheckedIOException e) {

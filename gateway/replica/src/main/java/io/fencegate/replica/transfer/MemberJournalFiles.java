@@ -35,7 +35,7 @@ public record MemberJournalFiles(Path journal) {
     }
 
     /** {@return the directory of a copy in progress} */
-    Path copy() {
+    public Path copy() {
         return journal.resolveSibling(journal.getFileName() + ".copy");
     }
 

@@ -1,6 +1,9 @@
 package io.fencegate.replica.transfer;
 
 import io.fencegate.journal.kept.KeptDirectory;
+import io.fencegate.replica.state.LogPoint;
+import java.io.DataInput;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -22,6 +25,10 @@ import java.util.zip.CRC32C;
  *   donor      an empty name
  * </pre>
  *
+ * <p>A host that is about to join sends {@code PASSES_MAGIC} instead, and gets no greeting. Each {@code true} starts a
+ * pass: the end of the retired log as after {@code END_QUERY}, or zeros, and then the files that are not complete yet. A
+ * name after {@code DISCARD} is no longer part of the copy. A negative length of a chunk keeps the bytes of the last pass.
+ *
  * <p>The same port takes two queries. A member of an earlier release closes the connection instead of responding.
  *
  * <pre>
@@ -32,6 +39,8 @@ import java.util.zip.CRC32C;
  */
 final class Transfer {
     static final int MAGIC = 0x4647_0401;
+    static final int PASSES_MAGIC = 0x4647_0402;
+    static final String DISCARD = "-";
     static final int PARTITION_QUERY = 0x4647_0501;
     static final int END_QUERY = 0x4647_0601;
     static final long NO_JOURNAL = 0;
@@ -50,6 +59,16 @@ final class Transfer {
             + "|gen-\\d+/seg-\\d+/(metadata\\.cq4t|20000101F\\.cq4)|" + KeptDirectory.PATHS);
 
     private Transfer() {}
+
+    static void write(final LogPoint point, final DataOutput out) throws IOException {
+        out.writeLong(point.journalId());
+        out.writeLong(point.position());
+        out.writeInt(point.fingerprint());
+    }
+
+    static LogPoint readPoint(final DataInput in) throws IOException {
+        return new LogPoint(in.readLong(), in.readLong(), in.readInt());
+    }
 
     static long checksum(final Path file, final long length) throws IOException {
         final CRC32C crc = new CRC32C();

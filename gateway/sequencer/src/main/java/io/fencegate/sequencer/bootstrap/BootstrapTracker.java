@@ -4,6 +4,7 @@ import io.aeron.cluster.service.Cluster;
 import io.fencegate.sequencer.bootstrap.IncompatibleNodeException.Mismatch;
 import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.counters.SequencerCounters;
+import java.util.stream.IntStream;
 
 /**
  * Records the bootstrap configuration in the log, once per cluster. At the start of each term until then, every node
@@ -85,6 +86,14 @@ public final class BootstrapTracker {
             }
             markBootstrapped();
         }
+    }
+
+    /** Returns this node's digest for one whose configuration differs only in the number of members, else that one. */
+    public long resized(final long storedDigest) {
+        final boolean isResized = IntStream.of(1, 3, 5)
+                .anyMatch(members ->
+                        new BootstrapConfig(members, config.tickMs(), config.limits()).digest() == storedDigest);
+        return isResized ? digest : storedDigest;
     }
 
     /** Returns the exception for a configuration mismatch. Its message lists this node's values. */

@@ -42,6 +42,9 @@ public final class FeatureLevel {
     /** Many clients can share a session, waiters need not repeat, and idle clients make room for new ones. */
     public static final int SHARED_SESSIONS = 7;
 
+    /** A host can be replaced, and the cluster can be retired for a resize. */
+    public static final int HOST_CHANGES = 7;
+
     /** The highest level that this release can apply. */
     public static final int SUPPORTED = SHARED_SESSIONS;
 

@@ -33,11 +33,14 @@ import io.fencegate.sequencer.egress.EventPublisher;
 import io.fencegate.sequencer.ingress.IngressAdapter;
 import io.fencegate.sequencer.snapshot.RecordSink;
 import io.fencegate.sequencer.snapshot.SnapshotAdapter;
+import io.fencegate.sequencer.snapshot.SnapshotBytes;
 import io.fencegate.sequencer.snapshot.SnapshotChannel;
 import io.fencegate.sequencer.snapshot.SnapshotHandler;
 import io.fencegate.sequencer.snapshot.SnapshotPublisher;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 /**
@@ -69,6 +72,13 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private final SessionPrincipals principals = new SessionPrincipals();
     private final SessionLabels labels = new SessionLabels();
     private final IngressAdapter ingress;
+    private final Retirement retirement = new Retirement();
+    private Supplier<Optional<byte[]>> origin = Optional::empty;
+
+    /** Added to each Raft term, which starts again at 0 after a resize. */
+    private long termBase;
+
+    private boolean isLoadingOrigin;
     private Cluster cluster;
     private boolean isLeader;
     private Consumer<String> notices = notice -> {};
@@ -125,6 +135,11 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
             SnapshotChannel.load(snapshotImage, cluster.idleStrategy(), restorer());
             counters.onApplied(cluster.logPosition());
             counters.onSessionsRestored(cluster.clientSessions().size());
+        } else {
+            origin.get().ifPresent(this::continueFrom);
+        }
+        if (retirement.isRetired()) {
+            publishFinalState();
         }
     }
 
@@ -141,8 +156,12 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         if (timeUnit != TimeUnit.MILLISECONDS) {
             throw new IllegalStateException("the cluster's time unit must be milliseconds: timeUnit=" + timeUnit);
         }
-        tokens.onTerm(leadershipTermId);
-        table.onClock(timestamp, clock.advance(leadershipTermId, timestamp));
+        retirement.onNewTerm(cluster);
+        if (isRetired()) {
+            return;
+        }
+        tokens.onTerm(termBase + leadershipTermId);
+        table.onClock(timestamp, clock.advance(tokens.leadershipTermId(), timestamp));
         watches.onNewTerm();
         sessions.onNewTerm();
         journals.onNewTerm(table.revision() > 0);
@@ -162,6 +181,9 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
             final int offset,
             final int length,
             final Header header) {
+        if (isRetired()) {
+            return;
+        }
         final long logTimeMs = advance(timestamp);
         if (session == null) {
             // FeatureLevel logs this message only to stop older releases.
@@ -175,12 +197,19 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     @Override
     public void onTimerEvent(final long correlationId, final long timestamp) {
+        if (isRetired()) {
+            return;
+        }
         final long logTimeMs = advance(timestamp);
         final BootstrapTimer proposal = BootstrapTimer.of(correlationId);
         if (proposal == BootstrapTimer.CONFIG) {
             withholdGrants(bootstrap.onFired(cluster, correlationId), timestamp);
         } else if (proposal == BootstrapTimer.KEY) {
             keys.onFired(cluster, correlationId);
+        } else if (Retirement.isTimer(correlationId)) {
+            retirement.onFired(correlationId);
+            cluster.forEachClientSession(this::forget);
+            publishFinalState();
         } else if (FeatureLevel.isTimer(correlationId)) {
             final int levelBefore = features.level();
             features.onFired(cluster, correlationId);
@@ -200,19 +229,19 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     @Override
     public void onSessionOpen(final ClientSession session, final long timestamp) {
-        advance(timestamp);
-        principals.onOpen(session, table.access());
+        if (!isRetired()) {
+            advance(timestamp);
+            principals.onOpen(session, table.access());
+        }
         counters.onSessionOpened();
     }
 
     @Override
     public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason closeReason) {
-        advance(timestamp);
-        routes.onSessionClosed(session.id());
-        sessions.onSessionClosed(session.id());
-        principals.onClose(session);
-        labels.remove(session.id());
-        table.endSession(session.id());
+        if (!isRetired()) {
+            advance(timestamp);
+            forget(session);
+        }
         counters.onSessionClosed();
         waiters.onSessionClosed(session);
     }
@@ -224,7 +253,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     @Override
     public void onBegin(final long logPosition, final long timerId, final boolean timerIsRunning) {
-        if (logPosition != cluster.logPosition()) {
+        if (!isLoadingOrigin && logPosition != cluster.logPosition()) {
             throw new IllegalStateException("snapshot was taken at an unexpected log position: logPosition="
                     + logPosition + " expected=" + cluster.logPosition());
         }
@@ -245,7 +274,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     @Override
     public void onComplete() {
         // Only after the CRC check, so that a corrupt digest is reported as damage and not as a configuration mismatch.
-        bootstrap.restore(restoredBootstrapped, restoredDigest);
+        bootstrap.restore(restoredBootstrapped, isLoadingOrigin ? bootstrap.resized(restoredDigest) : restoredDigest);
         keys.restore(restoredKeys);
         features.raise(restoredFeatureLevel);
         journals.applyLevel();
@@ -293,6 +322,12 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     }
 
     @Override
+    public void onEpoch(final long storedTermBase, final long retiredFor) {
+        termBase = storedTermBase;
+        retirement.restore(retiredFor);
+    }
+
+    @Override
     public void onRoleChange(final Cluster.Role newRole) {
         // The role only selects which node logs notices.
         isLeader = newRole == Cluster.Role.LEADER;
@@ -330,8 +365,12 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     /** Writes the whole state as snapshot records, without changing it. */
     public void writeState(final RecordSink sink) {
+        writeState(sink, cluster.logPosition(), termBase, retirement.plan());
+    }
+
+    private void writeState(final RecordSink sink, final long logPosition, final long base, final long retiredFor) {
         final SnapshotPublisher snapshot = new SnapshotPublisher(sink);
-        snapshot.begin(cluster.logPosition(), timer.timerId(), timer.isRunning());
+        snapshot.begin(logPosition, timer.timerId(), timer.isRunning());
         snapshot.bootstrap(bootstrap.isBootstrapped(), bootstrap.digest());
         snapshot.keys(keys.live());
         state().visit(snapshot);
@@ -346,6 +385,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         if (journals.isEnabled()) {
             snapshot.registry(journals.registry());
         }
+        snapshot.epoch(base, retiredFor);
         snapshot.end();
     }
 
@@ -357,7 +397,51 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     /** Returns a value that is equal on nodes that have applied the same log, and almost certainly differs otherwise. */
     public long fingerprint() {
         final long prime = 0x9E37_79B9_7F4A_7C15L;
-        return (clock.logTimeMs() * prime + table.revision()) * prime + timer.timerId();
+        return (clock.logTimeMs() * prime + table.revision()) * prime + timer.timerId() + retirement.plan();
+    }
+
+    /** Returns the means to end this log for a resize. */
+    public Retirement retirement() {
+        return retirement;
+    }
+
+    /**
+     * Sets where a log that continues a retired one finds its first state. Call it before the service starts.
+     *
+     * @param state returns that of a {@link Retirement.Outcome}, or nothing; called only if there is no snapshot
+     */
+    public void origin(final Supplier<Optional<byte[]>> state) {
+        origin = state;
+    }
+
+    private void continueFrom(final byte[] state) {
+        isLoadingOrigin = true;
+        SnapshotBytes.load(state, cluster.idleStrategy(), restorer());
+        journals.registry().onServersStopped();
+    }
+
+    /** The next log's first term is above every term that has issued a token. */
+    private void publishFinalState() {
+        final long nextBase = tokens.leadershipTermId() + 1;
+        retirement.publish(
+                cluster.logPosition(),
+                SnapshotBytes.write(cluster.idleStrategy(), sink -> writeState(sink, 0, nextBase, 0)));
+    }
+
+    /** Returns whether the current entry is ignored, and then records it as applied. */
+    private boolean isRetired() {
+        if (retirement.isRetired()) {
+            counters.onApplied(cluster.logPosition());
+        }
+        return retirement.isRetired();
+    }
+
+    private void forget(final ClientSession session) {
+        routes.onSessionClosed(session.id());
+        sessions.onSessionClosed(session.id());
+        principals.onClose(session);
+        labels.remove(session.id());
+        table.endSession(session.id());
     }
 
     /** Advances log time, as every log entry must, and returns it. */
@@ -393,6 +477,9 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     private void keepTicking(final long timestamp) {
         features.propose(cluster, timestamp);
+        if (features.level() >= FeatureLevel.HOST_CHANGES) {
+            retirement.propose(cluster, timestamp);
+        }
         if (table.leases() > 0
                 || table.waiters() > 0
                 || table.watches() > 0

@@ -13,6 +13,7 @@ import io.fencegate.codecs.snapshot.SnapshotClientLabelDecoder;
 import io.fencegate.codecs.snapshot.SnapshotClockDecoder;
 import io.fencegate.codecs.snapshot.SnapshotEndDecoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedDecoder;
+import io.fencegate.codecs.snapshot.SnapshotEpochDecoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsDecoder;
 import io.fencegate.codecs.snapshot.SnapshotFeaturesDecoder;
 import io.fencegate.codecs.snapshot.SnapshotForgottenDecoder;
@@ -154,6 +155,7 @@ public final class SnapshotAdapter {
             case SnapshotJournalDecoder.TEMPLATE_ID -> onJournal(buffer, block, end);
             case SnapshotProgressDecoder.TEMPLATE_ID -> onProgress(buffer, block, end);
             case SnapshotForgottenDecoder.TEMPLATE_ID -> onForgotten(block, end);
+            case SnapshotEpochDecoder.TEMPLATE_ID -> onEpoch(buffer, block, end);
             case SnapshotEndDecoder.TEMPLATE_ID -> onEnd(buffer, block, end);
             default -> throw new SnapshotException("unknown record in a snapshot: template=" + templateId);
         }
@@ -381,6 +383,13 @@ public final class SnapshotAdapter {
     private void onForgotten(final int block, final int end) {
         checkBlock(SnapshotForgottenDecoder.BLOCK_LENGTH, block, end);
         handler.onForgotten();
+    }
+
+    private void onEpoch(final DirectBuffer buffer, final int block, final int end) {
+        checkBlock(SnapshotEpochDecoder.BLOCK_LENGTH, block, end);
+        final SnapshotEpochDecoder epoch =
+                new SnapshotEpochDecoder().wrap(buffer, block, header.blockLength(), header.version());
+        handler.onEpoch(epoch.termBase(), epoch.retiredFor());
     }
 
     private void onEnd(final DirectBuffer buffer, final int block, final int end) {

@@ -9,7 +9,7 @@ import org.agrona.DirectBuffer;
  * <p>Not thread-safe.
  */
 final class SnapshotChecksum {
-    private static final int TEMPLATE_ID_MAX = 32;
+    private static final int TEMPLATE_ID_MAX = 33;
 
     private final CRC32C crc = new CRC32C();
     private final long[] recordsByTemplate = new long[TEMPLATE_ID_MAX + 1];

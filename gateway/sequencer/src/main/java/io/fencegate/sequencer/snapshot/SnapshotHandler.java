@@ -53,4 +53,7 @@ public interface SnapshotHandler {
 
     /** Reports that an entry was removed from the registry. Called only from feature level 6. */
     default void onForgotten() {}
+
+    /** Receives what is added to each Raft term, and the plan that has retired the cluster or 0. Called only from feature level 7. */
+    default void onEpoch(final long termBase, final long retiredFor) {}
 }

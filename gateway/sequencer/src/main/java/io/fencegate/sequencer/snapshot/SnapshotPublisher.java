@@ -12,6 +12,7 @@ import io.fencegate.codecs.snapshot.SnapshotClientLabelEncoder;
 import io.fencegate.codecs.snapshot.SnapshotClockEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedEncoder;
+import io.fencegate.codecs.snapshot.SnapshotEpochEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsEncoder;
 import io.fencegate.codecs.snapshot.SnapshotFeaturesEncoder;
 import io.fencegate.codecs.snapshot.SnapshotForgottenEncoder;
@@ -342,6 +343,17 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
                     new SnapshotForgottenEncoder()
                             .wrapAndApplyHeader(buffer, 0, header)
                             .encodedLength());
+        }
+    }
+
+    /** Writes what is added to each Raft term, and the plan that has retired the cluster, unless both are 0. */
+    public void epoch(final long termBase, final long retiredFor) {
+        if (termBase != 0 || retiredFor != 0) {
+            final SnapshotEpochEncoder epoch = new SnapshotEpochEncoder()
+                    .wrapAndApplyHeader(buffer, 0, header)
+                    .termBase(termBase)
+                    .retiredFor(retiredFor);
+            put(SnapshotEpochEncoder.TEMPLATE_ID, epoch.encodedLength());
         }
     }
 
