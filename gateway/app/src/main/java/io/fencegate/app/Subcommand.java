@@ -43,6 +43,8 @@ import io.fencegate.app.server.HostCommand;
 import io.fencegate.app.server.InitCommand;
 import io.fencegate.app.server.KeygenCommand;
 import io.fencegate.app.server.ProxyCommand;
+import io.fencegate.app.server.ReplaceCommand;
+import io.fencegate.app.server.ResizeCommand;
 import io.fencegate.app.server.SecretCommand;
 import io.fencegate.app.server.SequencerCommand;
 import io.fencegate.app.server.UpCommand;
@@ -151,10 +153,7 @@ enum Subcommand {
         return switch (this) {
             case DEMO -> new DemoCommand(terminal);
             case UP -> new UpCommand(terminal);
-            case SERVER ->
-                new CommandLine(new HostCommand(terminal))
-                        .addSubcommand(new SecretCommand(terminal))
-                        .addSubcommand(new CreateCommand(terminal));
+            case SERVER -> server(terminal);
             case STATUS -> new DeploymentStatusCommand(terminal);
             case DRIVER -> new DriverCommand(terminal);
             case SEQUENCER ->
@@ -205,5 +204,13 @@ enum Subcommand {
             case PLAN -> new PlanCommand(terminal);
             case JITTER -> new JitterCommand(terminal);
         };
+    }
+
+    private static CommandLine server(final Terminal terminal) {
+        return new CommandLine(new HostCommand(terminal))
+                .addSubcommand(new SecretCommand(terminal))
+                .addSubcommand(new CreateCommand(terminal))
+                .addSubcommand(new ResizeCommand(terminal))
+                .addSubcommand(new ReplaceCommand(terminal));
     }
 }

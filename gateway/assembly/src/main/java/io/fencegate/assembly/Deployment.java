@@ -8,15 +8,11 @@ import io.fencegate.assembly.directory.PartitionDirectories;
 import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.driver.DriverFiles;
 import io.fencegate.assembly.driver.Drivers;
-import io.fencegate.assembly.init.Creation;
-import io.fencegate.assembly.init.Preparation;
 import io.fencegate.assembly.init.StartChecks;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
-import io.fencegate.assembly.registry.SequencerRegistry;
-import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.role.GatewayMembers;
 import io.fencegate.assembly.role.Gateways;
 import io.fencegate.assembly.role.LocalGateways;
@@ -27,7 +23,6 @@ import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.assembly.threads.Pinning;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.journal.Floor;
-import io.fencegate.sequencer.SequencerNode;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.storage.Gateway;
 import java.nio.file.Files;
@@ -45,9 +40,6 @@ import java.util.OptionalInt;
  * <p>Runs on the main thread.
  */
 public final class Deployment {
-    /** For the registry of a sequencer whose node on this host is ready. */
-    private static final Duration CREATION_WAIT = Duration.ofMinutes(1);
-
     private final Configuration configuration;
     private final Path directory;
     private final Terminal terminal;
@@ -180,67 +172,6 @@ public final class Deployment {
     }
 
     /**
-     * Starts this host's sequencer node and gateway member, and a proxy if there is one. This is what
-     * {@code fencegate server} runs. Neither server waits for the other's cluster, except at a first start.
-     *
-     * @param node the host's index in {@code sequencer.members} and {@code gateway.members}
-     * @param checkWait how long to wait for the sequencer's registry before going on without it
-     */
-    public ServerEndpoints startHost(final int node, final Duration checkWait, final Optional<ProxyLauncher> proxy) {
-        // 1. Lock and validate the data directory, and validate the addresses and the cores.
-        components.add(DataDirectory.lock(directory, "server"));
-        final Site site = new Site(configuration, directory, OptionalInt.of(node)).requireValid();
-        final GatewayMembers member = GatewayMembers.one(
-                OwnAddress.awaitOfNode(configuration, Settings.GATEWAY_MEMBERS, node, components),
-                directory,
-                terminal,
-                node);
-        final Optional<Pinning> pinning = Pinning.ofMember(configuration, node);
-
-        // 2. Start the sequencer node. A new cluster forms only if the operator has asked for it on the first host.
-        final Creation creation = new Creation(configuration, directory, node);
-        final Admission admission = Admissions.ofSequencer(configuration, terminal);
-        final SequencerNode sequencer = Sequencers.startNode(
-                OwnAddress.awaitOfNode(configuration, Settings.SEQUENCER_MEMBERS, node, components),
-                node,
-                DataDirectory.sequencer(directory),
-                sequencerKeys(),
-                admission,
-                creation::obstacle,
-                components);
-
-        // 3. Do the work of init. Only the operator's request creates a journal, whatever clients have done so far.
-        if (node == 0 && !site.stored().exists()) {
-            Sequencers.awaitReady(sequencer, configuration, components);
-        }
-        if (creation.createsJournal()) {
-            prepare(site, Floor.NONE, checkWait);
-        } else if (site.stored().exists()) {
-            prepare(site, Floor.UNTOLD, checkWait);
-        }
-
-        // 4. Start the member and its check-ins, and wait for both clusters.
-        final StartChecks checks = components.add(StartChecks.ofGateway(configuration, checkWait, terminal));
-        final String channel = member.launch(
-                SealKeyFile.configured(configuration), Floor.UNTOLD, checks, Pinning.placement(pinning), components);
-        checks.startReports();
-        Sequencers.awaitReady(sequencer, configuration, components);
-        Admissions.report(admission, terminal);
-        creation.complete();
-
-        // 5. Start the proxy, place the threads, and publish the endpoints. They include no login.
-        final String configured = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
-        final ServerEndpoints endpoints = new ServerEndpoints()
-                .with(Settings.CLIENT_SEQUENCER_ENDPOINTS, SequencerRegistry.endpointsOf(configuration))
-                .with(Settings.CLIENT_GATEWAY_CHANNEL, configured.isEmpty() ? channel : configured);
-        final Optional<String> listen = proxy.map(launcher -> launcher.launch(endpoints));
-        pinning.map(Pinning::apply).ifPresent(terminal::printNotice);
-        components.add(endpoints.write(directory));
-        listen.ifPresent(address -> endpoints.with(Settings.PROXY_LISTEN, address));
-        return endpoints;
-    }
-
-    /**
      * Starts a media driver, all nodes of the sequencer, and the gateway or all members of each partition. This is what
      * {@code fencegate up} runs.
      *
@@ -294,14 +225,6 @@ public final class Deployment {
         // This is no client setting, so the endpoints file does not have it.
         listen.ifPresent(address -> endpoints.with(Settings.PROXY_LISTEN, address));
         return endpoints;
-    }
-
-    private void prepare(final Site site, final Floor floor, final Duration checkWait) {
-        try {
-            Preparation.run(site, floor, false, CREATION_WAIT, checkWait, terminal);
-        } catch (final CommandException refused) {
-            throw StartChecks.atStart(refused);
-        }
     }
 
     private SealKey.Source sequencerKeys() {

@@ -10,7 +10,7 @@ final class ClusterOptions {
     @Option(
             names = "--members",
             paramLabel = "HOSTS",
-            description = "The cluster's 3 or 5 hosts, as host[:port],... in the same order everywhere;"
+            description = "The cluster's 1, 3 or 5 hosts, as host[:port],... in the same order everywhere;"
                     + " sets cluster.members.")
     private String members;
 

@@ -3,13 +3,16 @@ package io.fencegate.app.server;
 import io.fencegate.app.proxy.ProxyServer;
 import io.fencegate.app.proxy.ProxySettings;
 import io.fencegate.app.proxy.ProxyTarget;
-import io.fencegate.assembly.Deployment;
 import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.ServerEndpoints;
+import io.fencegate.assembly.host.HostFiles;
+import io.fencegate.assembly.host.HostServer;
+import io.fencegate.assembly.host.HostSetup;
+import io.fencegate.assembly.host.HostSlot;
 import io.fencegate.assembly.init.Creation;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
@@ -21,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -65,6 +69,7 @@ public final class HostCommand extends ServerCommand {
     private CheckWaitOption checkWait;
 
     private int node;
+    private volatile HostServer server;
 
     public HostCommand(final Terminal terminal) {
         super(terminal, "server");
@@ -80,8 +85,12 @@ public final class HostCommand extends ServerCommand {
     }
 
     @Override
-    protected Configuration withDefaults(final Configuration configuration, final Path directory) {
-        node = host.index(configuration, terminal());
+    protected Configuration withDefaults(final Configuration given, final Path directory) {
+        final Optional<HostSlot> stored = new HostFiles(directory).slot();
+        final Configuration configuration = stored.map(
+                        slot -> ClusterSettings.withHosts(given, slot.list().members()))
+                .orElse(given);
+        node = stored.map(HostSlot::node).orElseGet(() -> host.index(configuration, terminal()));
         if (!ClusterSettings.isUnset(configuration, Settings.METRICS_LISTEN)) {
             return configuration;
         }
@@ -117,21 +126,29 @@ public final class HostCommand extends ServerCommand {
     }
 
     @Override
+    Map<String, String> statusFields() {
+        return server == null ? Map.of() : server.statusFields();
+    }
+
+    @Override
     protected ServerEndpoints launch(
             final Configuration configuration, final Path directory, final Components components) {
         final List<String> members = configuration.get(Settings.SEQUENCER_MEMBERS);
         final List<StatusReport> others = HostChecks.askOthers(members, node);
-        HostChecks.requireSameOrder(members, others);
-        HostChecks.requireOwnData(directory, node);
+        if (new HostFiles(directory).slot().isEmpty()) {
+            HostChecks.requireSameOrder(members, others);
+            HostChecks.requireOwnData(directory, node);
+        }
         if (!new Creation(configuration, directory, node).isMember()) {
             HostChecks.requireSameSecret(ClusterSecret.fingerprint(configuration), others);
         }
-        final Optional<Deployment.ProxyLauncher> proxy = ProxyServer.besideServers(configuration)
-                .map(server -> servers -> server.launch(
+        final Optional<Function<ServerEndpoints, String>> proxy = ProxyServer.besideServers(configuration)
+                .map(beside -> servers -> beside.launch(
                         ProxyTarget.withOwnDriver(servers, configuration, directory, components),
                         directory,
                         components));
-        return new Deployment(configuration, directory, terminal(), components)
-                .startHost(node, checkWait.duration(), proxy);
+        server = new HostServer(
+                new HostSetup(configuration, directory, node, checkWait.duration(), terminal()), components);
+        return server.start(proxy);
     }
 }

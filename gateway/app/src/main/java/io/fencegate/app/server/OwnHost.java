@@ -32,8 +32,9 @@ final class OwnHost {
     int index(final Configuration configuration, final Terminal terminal) {
         final List<String> members = configuration.get(Settings.SEQUENCER_MEMBERS);
         if (members.isEmpty() || configuration.get(Settings.GATEWAY_MEMBERS).size() != members.size()) {
-            throw new ConfigurationException("pass --members with the cluster's 3 or 5 hosts, or set sequencer.members"
-                    + " and gateway.members to lists of the same hosts");
+            throw new ConfigurationException(
+                    "pass --members with the cluster's 1, 3 or 5 hosts, or set sequencer.members"
+                            + " and gateway.members to lists of the same hosts");
         }
         final int index =
                 (node == null ? find(members) : node).index(configuration, Settings.SEQUENCER_MEMBERS, terminal);

@@ -147,6 +147,11 @@ public abstract class ServerCommand implements Callable<Integer> {
         return List.of();
     }
 
+    /** Returns fields of the status report that take the place of those from the settings. Any thread. */
+    Map<String, String> statusFields() {
+        return Map.of();
+    }
+
     /** Returns the disks of this process's sequencer nodes and gateway members. */
     List<DataDisk> disks(final Configuration configuration, final Path directory) {
         return List.of();
@@ -161,7 +166,8 @@ public abstract class ServerCommand implements Callable<Integer> {
         final DiskGuard disks = new DiskGuard(disks(configuration, options.directory(terminal)));
         try (ProcessMetrics metrics =
                         ProcessMetrics.start(configuration, options.directory(terminal), role, components);
-                StatusPorts status = new StatusPorts(configuration, metrics, ownAddresses(configuration));
+                StatusPorts status =
+                        new StatusPorts(configuration, metrics, ownAddresses(configuration), this::statusFields);
                 components) {
             DataDirectory.requireNoBackup(options.directory(terminal));
             components.add(ProcessHalt.explainWith(disks));
@@ -176,7 +182,7 @@ public abstract class ServerCommand implements Callable<Integer> {
             metrics.onStarted(endpoints);
             status.onStarted(endpoints);
             printReady(endpoints);
-            while (!shutdown.await(CHECK_INTERVAL_MS)) {
+            while (!components.isStopRequested() && !shutdown.await(CHECK_INTERVAL_MS)) {
                 components.runChecks();
                 components.runTasks();
             }

@@ -133,8 +133,16 @@ public final class ProcessMetrics implements AutoCloseable {
     private List<ServerHealth> inProcess(final List<ServerHealth> servers) {
         final List<ServerHealth> known = servers.isEmpty() ? List.of(ServerHealth.gone(role, "")) : servers;
         return known.stream()
+                .filter(found -> !isRenumbered(found, known))
                 .map(found -> new ServerHealth(found.role(), found.name(), stateOf(found)))
                 .toList();
+    }
+
+    /** A host runs one server of each role, which has another name after a resize. */
+    private boolean isRenumbered(final ServerHealth server, final List<ServerHealth> all) {
+        return isHost
+                && !server.isLive()
+                && all.stream().anyMatch(other -> other.isLive() && other.role().equals(server.role()));
     }
 
     private String stateOf(final ServerHealth found) {
@@ -144,9 +152,8 @@ public final class ProcessMetrics implements AutoCloseable {
         if (!isStarted) {
             return found.isReady() || !found.isLive() ? stateOfMissing() : found.state();
         }
-        final boolean mayRestart = found.isMember()
-                || isHost && found.role().equals(ProxyStats.ROLE)
-                || found.role().equals("sequencer") && components.isRestarting();
+        final boolean mayRestart =
+                found.isMember() || isHost || found.role().equals("sequencer") && components.isRestarting();
         return !found.isLive() && mayRestart ? "RESTARTING" : found.state();
     }
 }

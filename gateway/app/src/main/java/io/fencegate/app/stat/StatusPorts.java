@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -63,6 +64,7 @@ public final class StatusPorts implements AutoCloseable {
 
     private final Configuration configuration;
     private final ProcessMetrics metrics;
+    private final Supplier<Map<String, String>> currentFields;
     private final Optional<SealKeyFile> configuredKeys;
     private final List<StatusPort> ports = new ArrayList<>();
     private volatile String sequencer;
@@ -74,8 +76,14 @@ public final class StatusPorts implements AutoCloseable {
      * Starts to listen, before the servers are launched.
      *
      * @param addresses those of the servers; empty if they are known only once those have started
+     * @param currentFields returns the fields that change while the process runs
      */
-    public StatusPorts(final Configuration configuration, final ProcessMetrics metrics, final List<String> addresses) {
+    public StatusPorts(
+            final Configuration configuration,
+            final ProcessMetrics metrics,
+            final List<String> addresses,
+            final Supplier<Map<String, String>> currentFields) {
+        this.currentFields = currentFields;
         this.configuration = configuration;
         this.metrics = metrics;
         configuredKeys = SealKeyFile.configured(configuration);
@@ -170,6 +178,7 @@ public final class StatusPorts implements AutoCloseable {
                     sequencer,
                     "gateway",
                     gateway));
+            process.putAll(currentFields.get());
             keyFile().ifPresent(file -> process.put("keys", fingerprintsIn(file)));
             report = new StatusReport(process, servers()).format().getBytes(StandardCharsets.US_ASCII);
             reportedNs = System.nanoTime();

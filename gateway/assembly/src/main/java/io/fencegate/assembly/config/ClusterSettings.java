@@ -55,6 +55,21 @@ public final class ClusterSettings {
         return withSecret(withMembers(configuration, replaceable), replaceable);
     }
 
+    /** Returns the configuration with other hosts in {@code cluster.members}, and in the settings derived from it. */
+    public static Configuration withHosts(final Configuration configuration, final List<String> hosts) {
+        final String origin = Settings.CLUSTER_MEMBERS.name();
+        final Configuration listed = configuration
+                .with(Map.of(Settings.CLUSTER_MEMBERS, String.join(",", hosts)), "the data directory")
+                .with(Map.of(Settings.SEQUENCER_MEMBERS, "", Settings.GATEWAY_MEMBERS, ""), origin);
+        return withMembers(listed, List.of(origin));
+    }
+
+    /** Returns the address of a host's gateway member, both as {@code host:port}. */
+    public static String gatewayOf(final String host) {
+        final HostPort first = HostPort.parse("member", host, DEFAULT_PORT);
+        return first.host() + ":" + (first.port() + GATEWAY_OFFSET);
+    }
+
     /** Returns whether the user has left a setting to its default or to the profile. */
     public static boolean isUnset(final Configuration configuration, final Setting<?> setting) {
         final String origin = configuration.origin(setting);
@@ -67,7 +82,7 @@ public final class ClusterSettings {
     }
 
     /** Returns each host as {@code host:port}. */
-    static List<String> parseMembers(final String text) {
+    public static List<String> parseMembers(final String text) {
         final List<String> members = new ArrayList<>();
         for (final String address : text.isBlank() ? new String[0] : text.split(",", -1)) {
             final HostPort member = HostPort.parse("member " + members.size(), address.strip(), DEFAULT_PORT);
@@ -79,8 +94,8 @@ public final class ClusterSettings {
             }
             members.add(member.toString());
         }
-        if (!members.isEmpty() && members.size() != 3 && members.size() != 5) {
-            throw new IllegalArgumentException("expected 3 or 5 hosts; for one host, use fencegate up");
+        if (!List.of(0, 1, 3, 5).contains(members.size())) {
+            throw new IllegalArgumentException("expected 1, 3 or 5 hosts");
         }
         return List.copyOf(members);
     }
@@ -90,10 +105,8 @@ public final class ClusterSettings {
         if (nodes.isEmpty()) {
             return configuration;
         }
-        final List<String> gateways = nodes.stream()
-                .map(node -> HostPort.parse("member", node, DEFAULT_PORT))
-                .map(node -> node.host() + ":" + (node.port() + GATEWAY_OFFSET))
-                .toList();
+        final List<String> gateways =
+                nodes.stream().map(ClusterSettings::gatewayOf).toList();
         requireSame(configuration, Settings.SEQUENCER_MEMBERS, nodes);
         requireSame(configuration, Settings.GATEWAY_MEMBERS, gateways);
         return withDefaults(

@@ -71,7 +71,9 @@ public final class ConfigurationValidator {
         if (count == 0) {
             return;
         }
-        if (count != 3 && count != 5) {
+        if (count != 3
+                && count != 5
+                && configuration.get(Settings.CLUSTER_MEMBERS).isEmpty()) {
             conflicts.add("a replicated gateway must have 3 or 5 members: gateway.members lists " + count);
         }
         if (!Settings.isReplicated(configuration)) {

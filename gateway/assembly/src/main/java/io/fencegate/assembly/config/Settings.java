@@ -177,7 +177,7 @@ public final class Settings {
             "cluster.members",
             "",
             ClusterSettings::parseMembers,
-            "The 3 or 5 hosts of fencegate server, as host[:port],host[:port],host[:port], in the same order"
+            "The 1, 3 or 5 hosts of fencegate server, as host[:port],host[:port],host[:port], in the same order"
                     + " everywhere. The port is 13110 by default. It gives the defaults of sequencer.members,"
                     + " gateway.members, journal.durability, sequencer.sessions.max (512) and the clients' addresses.");
 

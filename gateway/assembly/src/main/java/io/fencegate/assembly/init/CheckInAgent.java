@@ -45,10 +45,12 @@ final class CheckInAgent {
 
     private final List<Reporter> reporters = new ArrayList<>();
     private final CountDownLatch firstRound = new CountDownLatch(1);
+    private final CountDownLatch lastRound = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "gate-check-in");
     private final SequencerRegistry registry;
     private volatile boolean isStopping;
     private volatile boolean isReachable;
+    private volatile boolean isAbandoned;
     private long succeededMs = RegistryCheck.nowMs();
     private long retryMs = TICK_MS;
     private boolean hasWarned;
@@ -102,6 +104,9 @@ final class CheckInAgent {
             registry.close();
             return;
         }
+        if (isAbandoned) {
+            return;
+        }
         isStopping = true;
         LockSupport.unpark(thread);
         try {
@@ -115,6 +120,33 @@ final class CheckInAgent {
         }
     }
 
+    /** Ends the reports at once. The directory is no longer used afterwards, and the registry closes in the background. */
+    void abandon() {
+        if (thread.getState() == Thread.State.NEW) {
+            return;
+        }
+        synchronized (this) {
+            isAbandoned = true;
+            isStopping = true;
+            if (lastRound.getCount() > 0) {
+                thread.interrupt();
+            }
+        }
+        try {
+            lastRound.await(STOP_WAIT_MS, TimeUnit.MILLISECONDS);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Keeps the interrupt of {@link #abandon} from the closing of the media driver. */
+    private synchronized void onLastRound() {
+        if (isAbandoned) {
+            Thread.interrupted();
+        }
+        lastRound.countDown();
+    }
+
     private void run() {
         try (registry) {
             while (!isStopping && !reporters.isEmpty()) {
@@ -122,9 +154,10 @@ final class CheckInAgent {
                 firstRound.countDown();
                 pause(pauseMs);
             }
-            if (isReachable) {
+            if (isReachable && !isAbandoned) {
                 tryRound(true);
             }
+            onLastRound();
         }
     }
 

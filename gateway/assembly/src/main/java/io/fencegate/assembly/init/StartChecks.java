@@ -169,6 +169,35 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
         agent.add(site, server.get(), actsAsInit ? stored.with(Intent.REPLACE) : stored, position, fenceHighest);
     }
 
+    /** Returns these checks for a directory that a resize has just made, and whose sequencer does not serve yet. */
+    public ServerChecks onlyAfterStart() {
+        return new ServerChecks() {
+            @Override
+            public Floor beforeStart(
+                    final Configuration configuration,
+                    final Path directory,
+                    final List<Integer> members,
+                    final Floor floor) {
+                return floor;
+            }
+
+            @Override
+            public void onStarted(
+                    final Configuration configuration,
+                    final Path directory,
+                    final OptionalInt member,
+                    final LongSupplier position,
+                    final LongSupplier fenceHighest) {
+                StartChecks.this.onStarted(configuration, directory, member, position, fenceHighest);
+            }
+        };
+    }
+
+    /** Ends the reports without a last one, because the sequencer is retired. */
+    public void abandon() {
+        agent.abandon();
+    }
+
     /** Starts the reports of the servers that have started, and waits for the first ones if the sequencer responds. */
     public void startReports() {
         if (endpoints.isEmpty() && !isExternal) {

@@ -33,7 +33,9 @@ public final class Components implements AutoCloseable {
     private final List<BooleanSupplier> drains = new ArrayList<>();
     private final Set<Path> counters = ConcurrentHashMap.newKeySet();
     private final List<BooleanSupplier> areRunning = new CopyOnWriteArrayList<>();
+    private final List<Components> nested = new CopyOnWriteArrayList<>();
     private final BooleanSupplier isShutdownRequested;
+    private volatile boolean isStopRequested;
     private volatile boolean isDraining;
     private volatile boolean isClosed;
 
@@ -55,6 +57,29 @@ public final class Components implements AutoCloseable {
         launched.push(component);
         checkDuringStartUp();
         return component;
+    }
+
+    /**
+     * Returns a set that another thread launches, tends and closes while this one lasts. Its checks and counters count as
+     * this one's. Any thread may call this.
+     *
+     * @param isAbandoned returns whether its start is to end early
+     */
+    public Components nested(final BooleanSupplier isAbandoned) {
+        final Components child = new Components(() -> isShutdownRequested.getAsBoolean() || isAbandoned.getAsBoolean());
+        nested.removeIf(earlier -> earlier.isClosed);
+        nested.add(child);
+        return child;
+    }
+
+    /** Asks the process to stop as after a signal. */
+    public void requestStop() {
+        isStopRequested = true;
+    }
+
+    /** Returns whether {@link #requestStop} was called. */
+    public boolean isStopRequested() {
+        return isStopRequested;
     }
 
     /** Adds a task that the main thread runs about once a second while the components serve. */
@@ -90,7 +115,7 @@ public final class Components implements AutoCloseable {
 
     /** Returns whether a component has its counters at a path. Other processes may use the same data directory. */
     public boolean hasCounters(final Path path) {
-        return counters.contains(path);
+        return counters.contains(path) || nested.stream().anyMatch(child -> child.hasCounters(path));
     }
 
     /** Records how to find out that a component is up. It is not while it restarts inside this process. */
@@ -100,12 +125,13 @@ public final class Components implements AutoCloseable {
 
     /** Returns whether a component is restarting inside this process. */
     public boolean isRestarting() {
-        return !areRunning.stream().allMatch(BooleanSupplier::getAsBoolean);
+        return !areRunning.stream().allMatch(BooleanSupplier::getAsBoolean)
+                || nested.stream().anyMatch(child -> child.isStopping() || child.isRestarting());
     }
 
     /** Returns whether shutdown was requested, or the components are being closed for another reason. */
     public boolean isStopping() {
-        return isClosed || isShutdownRequested.getAsBoolean();
+        return isClosed || isStopRequested || isShutdownRequested.getAsBoolean();
     }
 
     /** Adds a check that halts the process if a component can no longer serve. */
@@ -116,6 +142,7 @@ public final class Components implements AutoCloseable {
     /** Runs the checks. Call it regularly while the components serve, from any thread. */
     public void runChecks() {
         checks.forEach(Runnable::run);
+        nested.forEach(Components::runChecks);
     }
 
     /**
@@ -134,6 +161,7 @@ public final class Components implements AutoCloseable {
     public void close() {
         isClosed = true;
         checks.clear();
+        nested.clear();
         CloseHelper.closeAll(launched);
         launched.clear();
     }

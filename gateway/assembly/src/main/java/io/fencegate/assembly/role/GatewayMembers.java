@@ -32,10 +32,10 @@ import io.fencegate.replica.MemberConfig;
 import io.fencegate.storage.GatewayConfig;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -63,6 +63,7 @@ public final class GatewayMembers {
     private final List<MemberAddress> addresses;
     private final List<Integer> ids;
     private final MemberSettings settings;
+    private final List<GatewayMember> members = new CopyOnWriteArrayList<>();
 
     private GatewayMembers(
             final Configuration configuration,
@@ -110,6 +111,11 @@ public final class GatewayMembers {
                 configuration, directory, terminal, MemberAddresses.deployed(configuration, id), List.of(id));
     }
 
+    /** Returns the members that have been launched, also while {@link #launch} waits for them. Any thread. */
+    public List<GatewayMember> launched() {
+        return List.copyOf(members);
+    }
+
     /** Returns the size of the cluster. */
     int count() {
         return addresses.size();
@@ -139,7 +145,6 @@ public final class GatewayMembers {
         final SharedMemory memory = SharedMemory.of(configuration);
         SharedMemory.requireForMembers(
                 ids.stream().map(id -> memory.gatewayMember(directory, id)).toList());
-        final List<GatewayMember> members = new ArrayList<>();
         for (final int id : ids) {
             final Path aeronDirectory = memory.gatewayMember(directory, id);
             final Credentials credentials = Admissions.ofGateway(configuration, terminal);

@@ -16,6 +16,7 @@ import io.fencegate.assembly.threads.PinnedThreads;
 import io.fencegate.assembly.threads.Processors;
 import io.fencegate.assembly.threads.ThreadLayout;
 import io.fencegate.cluster.config.PortReservation;
+import io.fencegate.cluster.config.Topology;
 import io.fencegate.codecs.wakeup.SequencerDirectory;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.IdleMode;
@@ -179,24 +180,35 @@ public final class Sequencers {
             final Admission admission,
             final Components components) {
         awaitReady(
-                startNode(configuration, node, directory, keys, admission, () -> "", components),
+                startNode(
+                        configuration,
+                        node,
+                        directory,
+                        keys,
+                        admission,
+                        new Joining(() -> "", Topology.FIXED),
+                        components),
                 configuration,
                 components);
         return MemberEndpoints.ingressEndpoints(members(configuration));
     }
 
     /**
-     * Like {@link #launchNode}, but does not wait.
+     * How a node finds its cluster.
      *
      * @param bootstrapObstacle returns why no new cluster may form now, or an empty string
+     * @param topology the cluster's epoch and current addresses
      */
+    public record Joining(Supplier<String> bootstrapObstacle, Topology topology) {}
+
+    /** Like {@link #launchNode}, but does not wait. */
     public static SequencerNode startNode(
             final Configuration configuration,
             final int node,
             final Path directory,
             final SealKey.Source keys,
             final Admission admission,
-            final Supplier<String> bootstrapObstacle,
+            final Joining joining,
             final Components components) {
         final List<MemberEndpoints> members = members(configuration);
         final PinnedThreads threads = threads(configuration);
@@ -217,7 +229,8 @@ public final class Sequencers {
                                     : threads.named(thread.label())),
                     OwnAddress.bindHost(configuration, members.get(node).host()),
                     repair(configuration),
-                    bootstrapObstacle,
+                    joining.bootstrapObstacle(),
+                    joining.topology(),
                     new Listener()));
             DriverFiles.watchOwn(aeronDirectory, launched::isRunning, components);
             return launched;

@@ -6,7 +6,6 @@ import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.config.ThreadingConfig;
 import io.fencegate.replica.MemberConfig;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class MemberPinning {
     private final ProcessThreads threads = new ProcessThreads();
-    private final Set<String> serviceNames = new HashSet<>();
+    private final Set<String> serviceNames = ConcurrentHashMap.newKeySet();
     private final Set<Integer> pinnedCores = ConcurrentHashMap.newKeySet();
     private final List<Integer> cores;
     private final Set<Integer> others;
@@ -40,7 +39,7 @@ final class MemberPinning {
 
     /** Returns the configuration of a member whose event loop takes the next core. */
     MemberConfig place(final MemberConfig config) {
-        final int core = cores.get(placed++);
+        final int core = cores.get(placed++ % cores.size());
         final NodeConfig node = config.node();
         serviceNames.add(node.role().threadName(node.memberId(), ClusterThread.SERVICE));
         final ThreadingConfig threading = new ThreadingConfig(

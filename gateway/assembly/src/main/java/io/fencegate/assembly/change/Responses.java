@@ -1,0 +1,78 @@
+package io.fencegate.assembly.change;
+
+import io.fencegate.assembly.control.ControlClient;
+import io.fencegate.assembly.control.Message;
+import io.fencegate.assembly.control.Request;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
+
+/** The responses to one request that goes to several hosts at once, so that a dead one delays no other. One thread. */
+final class Responses {
+    private final BlockingQueue<CompletableFuture<Message>> completed = new LinkedBlockingQueue<>();
+    private final List<Message> successes = new ArrayList<>();
+    private final List<CommandException> failures = new ArrayList<>();
+    private final int count;
+
+    /** Sends each host the message that a function returns for it. */
+    Responses(
+            final ControlClient client,
+            final List<String> hosts,
+            final Request request,
+            final Function<String, Message> messages) {
+        count = hosts.size();
+        for (final String host : hosts) {
+            final CompletableFuture<Message> response = client.start(host, request, messages.apply(host));
+            response.whenComplete((message, failure) -> completed.add(response));
+        }
+    }
+
+    /**
+     * Waits until a number of hosts have succeeded, and returns their responses.
+     *
+     * @throws CommandException with the reasons, once too many have failed
+     */
+    List<Message> await(final int needed) {
+        while (successes.size() < needed) {
+            if (count - failures.size() < needed) {
+                throw new CommandException(
+                        failures.isEmpty()
+                                ? ExitCode.NOT_REACHABLE
+                                : failures.get(0).exitCode(),
+                        String.join(
+                                "; ",
+                                failures.stream().map(Throwable::getMessage).toList()));
+            }
+            takeNext();
+        }
+        return successes;
+    }
+
+    /** Waits until every host has succeeded, and throws as {@link #await} does. */
+    void awaitAll() {
+        await(count);
+    }
+
+    /** Waits until every host has succeeded or failed. */
+    void awaitQuietly() {
+        while (successes.size() + failures.size() < count) {
+            takeNext();
+        }
+    }
+
+    private void takeNext() {
+        try {
+            successes.add(ControlClient.await(completed.take()));
+        } catch (final CommandException failed) {
+            failures.add(failed);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new CommandException(ExitCode.NOT_REACHABLE, "the command was interrupted");
+        }
+    }
+}

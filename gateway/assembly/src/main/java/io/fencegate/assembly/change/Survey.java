@@ -1,0 +1,139 @@
+package io.fencegate.assembly.change;
+
+import io.fencegate.assembly.control.ControlClient;
+import io.fencegate.assembly.control.HostList;
+import io.fencegate.assembly.control.HostState;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/**
+ * The states of a cluster's hosts at one time. Methods throw {@link CommandException}. Immutable.
+ *
+ * @param states of the hosts that have responded, by their addresses
+ * @param current the newest list that any of them uses
+ */
+record Survey(Map<String, HostState> states, HostList current) {
+    private static final Duration READY_WAIT = Duration.ofMinutes(10);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** Asks some hosts, and then all that those name. */
+    static Survey of(final ControlClient client, final List<String> known) {
+        final Map<String, HostState> states = new LinkedHashMap<>();
+        final Set<String> asked = new LinkedHashSet<>();
+        List<String> next = known;
+        while (!next.isEmpty()) {
+            asked.addAll(next);
+            states.putAll(client.statesOf(next));
+            next = states.values().stream()
+                    .flatMap(state -> Stream.concat(Stream.of(state.list()), state.plans().stream()))
+                    .flatMap(list -> list.members().stream())
+                    .filter(host -> !asked.contains(host))
+                    .toList();
+        }
+        final List<HostList> lists = states.values().stream()
+                .filter(HostState::hasCluster)
+                .map(HostState::list)
+                .toList();
+        if (lists.isEmpty()) {
+            // The first host that has not responded explains why.
+            known.stream().filter(host -> !states.containsKey(host)).forEach(client::stateOf);
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "none of these hosts belongs to a cluster: hosts=" + String.join(",", asked)
+                            + "; name the current hosts with --members");
+        }
+        if (lists.stream().map(HostList::cluster).distinct().count() > 1) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    "these hosts belong to different clusters: "
+                            + String.join(
+                                    " and ",
+                                    lists.stream()
+                                            .map(HostList::membersText)
+                                            .distinct()
+                                            .toList())
+                            + "; start a new host with an empty directory, and without server create");
+        }
+        return new Survey(
+                states,
+                lists.stream().max(Comparator.comparingLong(HostList::order)).orElseThrow());
+    }
+
+    /** Waits until hosts are ready and have a list. One that has to copy the journal may take long. */
+    static void awaitReady(final ControlClient client, final HostList list, final Collection<String> hosts) {
+        final long deadlineNs = System.nanoTime() + READY_WAIT.toNanos();
+        for (final String host : hosts) {
+            while (!isReady(client.stateOf(host), list)) {
+                if (System.nanoTime() - deadlineNs > 0) {
+                    throw new CommandException(
+                            ExitCode.NOT_REACHABLE,
+                            host + " is not ready after " + READY_WAIT.toMinutes() + " minutes; see its log");
+                }
+                LockSupport.parkNanos(POLL_NS);
+            }
+        }
+    }
+
+    /** Returns the plan of a resize that has retired the current sequencer, or seems to. */
+    Optional<HostList> unfinished() {
+        return states.values().stream()
+                .flatMap(state -> plan(state.decided()).stream())
+                .filter(plan -> plan.cluster() == current.cluster() && plan.epoch() == current.epoch() + 1)
+                .findFirst();
+    }
+
+    Optional<HostList> plan(final long id) {
+        return states.values().stream()
+                .flatMap(state -> state.plan(id).stream())
+                .findFirst();
+    }
+
+    /** Returns the hosts of the current list that are ready. */
+    List<String> ready() {
+        return current.members().stream()
+                .filter(host -> states.containsKey(host) && states.get(host).status() == HostState.Status.READY)
+                .toList();
+    }
+
+    /** Returns a host's state, or throws why there is none. */
+    HostState require(final ControlClient client, final String host) {
+        return states.containsKey(host) ? states.get(host) : client.stateOf(host);
+    }
+
+    /** Throws unless a host can join without giving up data. */
+    void requireEmpty(final ControlClient client, final String host) {
+        if (require(client, host).status() != HostState.Status.EMPTY) {
+            throw new CommandException(
+                    ExitCode.REFUSED, host + " has data, so it cannot be added; start it with an empty directory");
+        }
+    }
+
+    /** Throws unless every host has a release that knows of changes, and the cluster can no longer go back. */
+    void requireUpgraded() {
+        final int level =
+                states.values().stream().mapToInt(HostState::featureLevel).max().orElse(0);
+        if (level < FeatureLevel.HOST_CHANGES) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    "a cluster changes its hosts only from feature level " + FeatureLevel.HOST_CHANGES
+                            + ": featureLevel=" + level + "; upgrade every host, and hold back no level");
+        }
+    }
+
+    private static boolean isReady(final HostState state, final HostList list) {
+        return state.status() == HostState.Status.READY && state.list().order() >= list.order();
+    }
+}

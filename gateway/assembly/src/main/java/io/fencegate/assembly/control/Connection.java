@@ -1,0 +1,84 @@
+package io.fencegate.assembly.control;
+
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.grant.Sealer;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.List;
+
+/**
+ * One connection to a control port, which carries one request. Each side first shows that it has a seal key of the
+ * other's, so clients cannot change a cluster, and hosts ignore an unrelated cluster at a reused address.
+ *
+ * <pre>
+ *   both     MAGIC, a nonce of 16 bytes
+ *   both     the number of its keys, and under each the MAC of its side, the other's nonce and its own
+ *   caller   the request's name, and its {@link Message}
+ *   host     false every second while it works; then true, and a {@link Message}
+ * </pre>
+ *
+ * <p>One thread.
+ */
+final class Connection {
+    /** A host's control port is this far above its first port. */
+    static final int PORT_OFFSET = 2;
+
+    /** The field of a response that reports a failure, and the one with its exit code. */
+    static final String ERROR = "error";
+
+    static final String EXIT_CODE = "exitCode";
+
+    private static final int MAGIC = 0x4647_0801;
+    private static final int NONCE_LENGTH = 16;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    final DataInputStream in;
+    final DataOutputStream out;
+
+    Connection(final Socket socket) throws IOException {
+        socket.setTcpNoDelay(true);
+        in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+        out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+    }
+
+    /** Returns whether the other side has one of the keys. */
+    boolean authenticate(final List<SealKey> keys, final boolean isHost) throws IOException {
+        final byte[] ownNonce = new byte[NONCE_LENGTH];
+        RANDOM.nextBytes(ownNonce);
+        out.writeInt(MAGIC);
+        out.write(ownNonce);
+        out.flush();
+        if (in.readInt() != MAGIC) {
+            throw new IOException("it is no control port of Fencegate");
+        }
+        final byte[] otherNonce = new byte[NONCE_LENGTH];
+        in.readFully(otherNonce);
+        out.writeByte(keys.size());
+        for (final SealKey key : keys) {
+            out.writeLong(mac(key, isHost, otherNonce, ownNonce));
+        }
+        out.flush();
+        boolean isKnown = false;
+        for (int count = in.readUnsignedByte(); count > 0; count--) {
+            final long given = in.readLong();
+            isKnown |= keys.stream().anyMatch(key -> given == mac(key, !isHost, ownNonce, otherNonce));
+        }
+        return isKnown;
+    }
+
+    /** The input is shorter than that of any check-in, so neither MAC can pass for the other. */
+    private static long mac(final SealKey key, final boolean isHost, final byte[] challenge, final byte[] nonce) {
+        final ByteBuffer input = ByteBuffer.allocate(1 + 2 * NONCE_LENGTH);
+        return Sealer.of(key)
+                .checkIn(input.put((byte) (isHost ? 1 : 0))
+                        .put(challenge)
+                        .put(nonce)
+                        .array());
+    }
+}

@@ -1,0 +1,123 @@
+package io.fencegate.assembly.control;
+
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.client.connection.address.HostPort;
+import io.fencegate.core.grant.SealKey;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends requests to the control ports of hosts, each of which is named as {@code host:port} with its first port.
+ *
+ * <p>Thread-safe.
+ */
+public final class ControlClient {
+    private static final int CONNECT_TIMEOUT_MS = 2000;
+
+    /** A host sends a byte every second while it works. */
+    private static final int SILENCE_MAX_MS = 10_000;
+
+    /** Also bounds a name lookup. */
+    private static final int STATE_TIMEOUT_MS = 3000;
+
+    private final SealKey.Source keys;
+
+    /** The keys are read for each request. */
+    public ControlClient(final SealKey.Source keys) {
+        this.keys = keys;
+    }
+
+    /**
+     * Sends a request, and waits for as long as the host works on it.
+     *
+     * @throws CommandException NOT_REACHABLE without a response; USAGE if the host has another secret; or as the host
+     *     says
+     */
+    public Message call(final String host, final Request request, final Message message) {
+        final HostPort first = HostPort.parse("a host", host, 0);
+        final int port = first.port() + Connection.PORT_OFFSET;
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(first.host(), port), CONNECT_TIMEOUT_MS);
+            socket.setSoTimeout(SILENCE_MAX_MS);
+            final Connection connection = new Connection(socket);
+            if (!connection.authenticate(keys.read(), false)) {
+                throw new CommandException(ExitCode.USAGE, host + " has a different secret file; check --secret");
+            }
+            connection.out.writeUTF(request.name());
+            message.write(connection.out);
+            boolean isDone = false;
+            while (!isDone) {
+                isDone = connection.in.readBoolean();
+            }
+            return checked(host, Message.read(connection.in));
+        } catch (final IOException e) {
+            throw new CommandException(
+                    ExitCode.NOT_REACHABLE,
+                    host + " does not respond: tcp=" + first.host() + ":" + port + " reason=" + e
+                            + "; check that this release of fencegate server runs there, and that the port is open");
+        }
+    }
+
+    /** Sends a request on a thread of its own. */
+    public CompletableFuture<Message> start(final String host, final Request request, final Message message) {
+        return CompletableFuture.supplyAsync(() -> call(host, request, message), task -> {
+            final Thread thread = new Thread(task, "control-request");
+            thread.setDaemon(true);
+            thread.start();
+        });
+    }
+
+    /** Waits for a request of {@link #start}, and throws as {@link #call} does. */
+    public static Message await(final CompletableFuture<Message> response) {
+        try {
+            return response.join();
+        } catch (final CompletionException failed) {
+            throw failed.getCause() instanceof CommandException cause ? cause : failed;
+        }
+    }
+
+    /**
+     * Returns a host's state.
+     *
+     * @throws CommandException as {@link #call} does
+     */
+    public HostState stateOf(final String host) {
+        return HostState.of(call(host, Request.STATE, Message.EMPTY));
+    }
+
+    /** Returns the states of those hosts that respond within three seconds, in the given order. */
+    public Map<String, HostState> statesOf(final Collection<String> hosts) {
+        final List<String> distinct = hosts.stream().distinct().toList();
+        final List<CompletableFuture<HostState>> responses = distinct.stream()
+                .map(host -> start(host, Request.STATE, Message.EMPTY)
+                        .thenApply(HostState::of)
+                        .orTimeout(STATE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                        .exceptionally(down -> null))
+                .toList();
+        final Map<String, HostState> states = new LinkedHashMap<>();
+        for (int i = 0; i < distinct.size(); i++) {
+            final HostState state = responses.get(i).join();
+            if (state != null) {
+                states.put(distinct.get(i), state);
+            }
+        }
+        return states;
+    }
+
+    private static Message checked(final String host, final Message response) {
+        if (response.text(Connection.ERROR).isEmpty()) {
+            return response;
+        }
+        throw new CommandException(
+                ExitCode.valueOf(response.text(Connection.EXIT_CODE)), host + " " + response.text(Connection.ERROR));
+    }
+}

@@ -1,0 +1,151 @@
+package io.fencegate.assembly.host;
+
+import io.fencegate.assembly.change.Resize;
+import io.fencegate.assembly.control.ControlClient;
+import io.fencegate.assembly.control.HostList;
+import io.fencegate.assembly.control.HostState;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.ServerLog;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.slf4j.event.Level;
+
+/**
+ * Asks the other hosts for their lists while this one does not serve. That is how it learns of a change that it has
+ * missed. It also finishes a resize whose command has gone, because the cluster serves nobody until then.
+ *
+ * <p>It has a thread of its own.
+ */
+final class HostWatch implements AutoCloseable {
+    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** How long the control port has to be idle before the first host takes over a resize. Each other waits a step more. */
+    private static final long TAKE_OVER_NS = TimeUnit.SECONDS.toNanos(4);
+
+    private final HostSetup setup;
+    private final Host host;
+    private final ListFollower follower;
+    private final ResizeFiles resize;
+    private final ControlClient client;
+    private final LongSupplier idleNs;
+    private final Thread thread = new Thread(this::run, "host-watch");
+    private volatile boolean isClosed;
+    private String reported = "";
+
+    /** {@code idleNs} returns the time since a command last had this host take a step. */
+    HostWatch(
+            final HostSetup setup,
+            final Host host,
+            final ListFollower follower,
+            final ControlClient client,
+            final LongSupplier idleNs) {
+        this.setup = setup;
+        this.host = host;
+        this.follower = follower;
+        this.client = client;
+        this.idleNs = idleNs;
+        resize = new ResizeFiles(setup.directory());
+        thread.setDaemon(true);
+    }
+
+    /** Asks once, starts the host's servers unless the others show that it must not, and goes on in the background. */
+    void start() {
+        if (!compare()) {
+            host.run();
+        }
+        thread.start();
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        LockSupport.unpark(thread);
+    }
+
+    private void run() {
+        while (!isClosed && host.removal().isEmpty()) {
+            LockSupport.parkNanos(INTERVAL_NS);
+            try {
+                if (!isClosed && (!host.isReady() || host.retiredFor() != 0)) {
+                    compare();
+                    finishAbandonedResize();
+                }
+            } catch (final RuntimeException failed) {
+                warn(failed instanceof CommandException ? failed.getMessage() : FailureText.describe(failed));
+            }
+        }
+    }
+
+    /** Returns whether the host waits, or has been given another place. */
+    private boolean compare() {
+        final HostSlot own = host.slot();
+        final Map<String, HostState> states = client.statesOf(Stream.concat(Stream.of(own), resize.plans().stream())
+                .flatMap(slot -> ListFollower.othersOf(slot).stream())
+                .toList());
+        final long cluster = own.list().cluster();
+        final List<HostList> lists = states.values().stream()
+                .map(HostState::list)
+                .filter(list -> cluster == 0 ? list.cluster() != 0 : list.cluster() == cluster)
+                .toList();
+        final Optional<HostList> changed = lists.stream()
+                .filter(list -> list.order() > own.list().order())
+                .max(Comparator.comparingLong(HostList::order));
+        synchronized (host) {
+            if (!own.equals(host.slot())) {
+                return true;
+            }
+            if (changed.isPresent()) {
+                follower.follow(changed.get());
+                return host.slot().list().epoch() < changed.get().epoch() || cluster == 0;
+            }
+            return cluster == 0 && compareAsEmpty(own, lists, states.keySet().containsAll(ListFollower.othersOf(own)));
+        }
+    }
+
+    private boolean compareAsEmpty(final HostSlot own, final List<HostList> lists, final boolean haveAllResponded) {
+        if (lists.isEmpty()) {
+            if (haveAllResponded && !host.hasJournal()) {
+                host.runAsGiven();
+            }
+            return false;
+        }
+        final boolean isListed = own.list().order() > 0
+                || lists.stream()
+                        .anyMatch(list ->
+                                list.members().size() == own.list().members().size()
+                                        && list.slotOf(own.address()) == own.node());
+        if (isListed) {
+            host.run();
+        } else {
+            follower.await(ListFollower.toBeAdded(lists.get(0)));
+        }
+        return true;
+    }
+
+    private void finishAbandonedResize() {
+        final HostSlot own = host.slot();
+        final long decided = host.state().decided();
+        if (decided != 0
+                && idleNs.getAsLong() > TAKE_OVER_NS + own.node() * INTERVAL_NS
+                && host.removal().isEmpty()) {
+            warn("writes are paused by a resize whose command has ended, so this host finishes it");
+            new Resize(client, notice -> ServerLog.writeLater(Level.INFO, "resize: " + notice))
+                    .finishUnfinished(own.list().members());
+        }
+    }
+
+    /** Logs a recurring problem once. */
+    private void warn(final String message) {
+        if (!message.equals(reported) && !isClosed) {
+            reported = message;
+            ServerLog.writeLater(Level.WARN, message);
+        }
+    }
+}

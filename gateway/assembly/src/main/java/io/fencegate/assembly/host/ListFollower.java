@@ -1,0 +1,162 @@
+package io.fencegate.assembly.host;
+
+import io.fencegate.assembly.control.ControlClient;
+import io.fencegate.assembly.control.FinalStates;
+import io.fencegate.assembly.control.HostList;
+import io.fencegate.assembly.control.HostState;
+import io.fencegate.assembly.control.Message;
+import io.fencegate.assembly.control.Request;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.ServerLog;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.event.Level;
+
+/**
+ * Decides what a host does about a newer list, whether a command or another host has shown it. {@code Resize.tla} and
+ * {@code Replace.tla} model the rules.
+ *
+ * <p>Thread-safe.
+ */
+final class ListFollower {
+    private final Host host;
+    private final ResizeFiles resize;
+    private final ControlClient client;
+    private String reported = "";
+
+    ListFollower(final Host host, final ResizeFiles resize, final ControlClient client) {
+        this.host = host;
+        this.resize = resize;
+        this.client = client;
+    }
+
+    /**
+     * Acts on a list that some host of the cluster uses, or that a command has decided.
+     *
+     * @throws CommandException REFUSED if the list contradicts the host's
+     */
+    void follow(final HostList list) {
+        synchronized (host) {
+            final HostSlot own = host.slot();
+            final boolean hasLog = own.list().cluster() != 0;
+            if (hasLog && own.list().cluster() != list.cluster()) {
+                throw new CommandException(ExitCode.REFUSED, "has the data of another cluster");
+            }
+            if (host.removal().isPresent() || hasLog && own.list().epoch() > list.epoch()) {
+                return;
+            }
+            if (hasLog && own.list().epoch() == list.epoch()) {
+                followReplacement(own, list);
+            } else if (!tryFound(list)) {
+                joinOrLeave(own, list, hasLog);
+            }
+        }
+    }
+
+    /** Has an empty host wait without servers, which could be taken for those of a listed host. */
+    void await(final String reason) {
+        synchronized (host) {
+            if (host.slot().list().cluster() == 0) {
+                host.stop();
+            }
+            if (!reason.equals(reported)) {
+                reported = reason;
+                ServerLog.writeLater(Level.INFO, "this host is waiting " + reason);
+            }
+        }
+    }
+
+    /** Returns the reason to wait for a cluster that lacks this host. */
+    static String toBeAdded(final HostList list) {
+        return "for fencegate server resize or server replace, because the cluster does not list it: members="
+                + list.membersText();
+    }
+
+    private void followReplacement(final HostSlot own, final HostList list) {
+        if (own.list().follows(list)) {
+            return;
+        }
+        if (list.joined().get(own.node()) > own.list().joined().get(own.node())) {
+            host.leave(list);
+        } else if (list.follows(own.list())) {
+            host.follow(list);
+        } else {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    "has another list: members=" + own.list().membersText() + "; give every host the same --members,"
+                            + " and run one replacement at a time");
+        }
+    }
+
+    /** A host has started in the list's epoch, so the plan has won, and a majority has the whole journal. */
+    private boolean tryFound(final HostList list) {
+        final Optional<HostSlot> plan = resize.plan(list.plan())
+                .filter(stored -> stored.node() >= 0 && list.joined().get(stored.node()) == 0);
+        if (plan.isEmpty()) {
+            return false;
+        }
+        final HostSlot next = new HostSlot(list, plan.get().node());
+        if (!resize.isStaged(list)) {
+            final Optional<FinalStates> states = fetchFinalStates(next);
+            if (states.isEmpty()) {
+                return false;
+            }
+            resize.stage(next, states.get());
+        }
+        host.enter(next, true);
+        return true;
+    }
+
+    private Optional<FinalStates> fetchFinalStates(final HostSlot next) {
+        for (final String other : othersOf(next)) {
+            try {
+                final Message response = client.call(other, Request.FINAL_STATES, Message.EMPTY.with(next.list()));
+                return Optional.of(FinalStates.of(response.payload()));
+            } catch (final CommandException downOrNoFounder) {
+                continue;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Until every other host has the list, one of them may still let the slot's earlier host vote. */
+    private void joinOrLeave(final HostSlot own, final HostList list, final boolean hasLog) {
+        if (own.list().order() == list.order() && own.list().members().equals(list.members())) {
+            host.run();
+            return;
+        }
+        final HostSlot next = new HostSlot(list, list.slotOf(own.address()));
+        if (next.node() < 0 && hasLog) {
+            host.leave(list);
+        } else if (next.node() < 0) {
+            await(toBeAdded(list));
+        } else if (!hasLog && own.list().order() == 0 && host.hasJournal()) {
+            await("with a journal that may not be the cluster's; move its directory away, and it copies everything");
+        } else {
+            final List<String> missing = lacking(next);
+            if (missing.isEmpty()) {
+                host.enter(next, false);
+            } else {
+                await("until every other host runs and has the new list: missing=" + String.join(",", missing));
+            }
+        }
+    }
+
+    private List<String> lacking(final HostSlot next) {
+        final List<String> others = othersOf(next);
+        final Map<String, HostState> states = client.statesOf(others);
+        return others.stream()
+                .filter(other -> !states.containsKey(other)
+                        || states.get(other).hasCluster()
+                                && !states.get(other).list().equals(next.list()))
+                .toList();
+    }
+
+    static List<String> othersOf(final HostSlot slot) {
+        return slot.list().members().stream()
+                .filter(member -> slot.node() < 0 || !member.equals(slot.address()))
+                .toList();
+    }
+}
