@@ -1,6 +1,7 @@
 """Scenarios in which the servers are out of reach, or a lock ends without its holder."""
 
 from harness import TTL, Run, equal, heavy_scenario, scenario
+from servers import until
 
 
 @scenario
@@ -46,6 +47,32 @@ def unusable_proxies(run: Run) -> None:
     client = run.client(run.servers.url(refusing.port, silent.port, run.servers.port))
     silent.is_silent = True
     client.call("lock", run.name, timeout=4)
+
+
+@scenario
+def holder_outlives_the_only_host_of_its_url(run: Run) -> None:
+    first, silent, second = run.relay(), run.relay(), run.relay()
+    first.hosts = [silent.port, second.port]
+    silent.is_silent = True
+    client = run.client(run.servers.url(first.port) + "&timeout=6s")
+    client.call("lock", run.name)
+    first.is_silent = True
+    equal(client.call("write", run.name, payloads=["moved"]), 0)
+    client.call("release", run.name)
+    equal((second.commands[b"FG.RELEASE"], silent.commands[b"AUTH"]), (1, 0))
+
+
+@scenario
+def no_command_waits_for_hosts_behind_a_balancer(run: Run) -> None:
+    balancer, hidden = run.relay(), run.relay()
+    balancer.hosts = [hidden.port]
+    hidden.is_silent = True
+    client = run.client(run.servers.url(balancer.port))
+    client.call("lock", run.name)
+    balancer.losses = [b"FG.APPEND"] * 3
+    equal(client.call("write", run.name, payloads=["kept"]), 0)
+    until(lambda: hidden.commands[b"FG.MULTIPLEX"])
+    equal(set(+hidden.commands), {b"FG.MULTIPLEX"})
 
 
 @scenario

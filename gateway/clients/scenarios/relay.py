@@ -38,6 +38,7 @@ class Relay:
         self.bytes_per_second = 0
         self.is_silent = False
         self.is_of_earlier_release = False
+        self.hosts: list[int] = []  # The ports that FG.HOSTS reports. With the real ones, a client could go around.
         self.flowing = threading.Event()  # Requests wait while it is clear.
         self.flowing.set()
 
@@ -141,6 +142,8 @@ class Link:
             is_accepted = words[1] == b"alice" and words[2] in relay.secrets
             relay.refusals += not is_accepted
             return [command, relay.servers.principal.encode(), relay.servers.secret.encode() if is_accepted else b"no"]
+        if command == b"FG.HOSTS":
+            return [b"FG.UNKNOWN"]
         if relay.is_of_earlier_release and command in (b"FG.MULTIPLEX", b"FG.LASTEND"):
             return [b"FG.UNKNOWN"]
         if relay.is_of_earlier_release and command in (b"FG.RENEW", b"FG.RELEASE") and len(words) > 2:
@@ -154,6 +157,9 @@ class Link:
             value, data = await read_value(stream)
             if is_multiplexed:
                 (command, reply), value = self._requests[int(value[0])], value[1]
+                if command == b"FG.HOSTS" and relay.hosts:
+                    hosts = b"".join(b"+127.0.0.1:%d\r\n" % port for port in relay.hosts)
+                    data = b"*2\r\n:0\r\n*3\r\n+c1\r\n:1\r\n*%d\r\n%s" % (len(relay.hosts), hosts)
             else:
                 command, reply = self._requests.pop(0)
                 is_multiplexed = (command, value) == (b"FG.MULTIPLEX", b"OK")

@@ -16,6 +16,8 @@ export interface Endpoint extends Host {
   login: Login | undefined;
   tls: Tls | undefined;
   heartbeatTimeoutMs: number;
+  /** It receives each reply to `FG.HOSTS`. */
+  onHosts?: ((reply: unknown) => void) | undefined;
 }
 
 /** The longest round trip that the timers allow for. */
@@ -254,6 +256,8 @@ export class Connection {
       this.#onHandshakeReply(reply);
     } else if (this.mode === "serial") {
       this.#waiting.get(this.#requests - 1)?.(reply);
+    } else if (Array.isArray(reply) && reply[0] === 0 && this.#endpoint.onHosts) {
+      this.#endpoint.onHosts(reply[1]);
     } else if (Array.isArray(reply)) {
       this.#waiting.get(reply[0] as number)?.(reply[1]);
     } else {
@@ -272,6 +276,11 @@ export class Connection {
     } else {
       this.mode = isSerial ? "serial" : "multiplexed";
       this.stepMs = 0;
+      if (!isSerial && this.#endpoint.onHosts) {
+        // Request 0 gets a reply at each change, so nobody awaits it.
+        this.#requests++;
+        this.#socket.write(encode(["FG.HOSTS"]));
+      }
       this.#roundTripMs = Math.min(this.#roundTripMs, now() - this.progressAt);
       for (const settle of this.#waiting.values()) {
         settle(undefined);

@@ -1,9 +1,15 @@
-import type { Connection } from "./connection.js";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Connection, type Endpoint } from "./connection.js";
+import { hasVerdict } from "./errors.js";
 import { BLOCK_MS, Lanes } from "./lanes.js";
 import { Login } from "./login.js";
+import { Proxies } from "./proxies.js";
 import { Route } from "./route.js";
 import { Tls } from "./tls.js";
 import type { Host, Settings } from "./url.js";
+
+/** If the next proxy has not responded by then, the spares are tried beside it. */
+const SPARE_DELAY_MS = 250;
 
 /** The gate, its calls and its locks refer to the pool. An idle connection must not, or it would never be closed. */
 const dropped = new FinalizationRegistry(closeAll);
@@ -15,14 +21,16 @@ export class Pool {
   readonly #login: Login | undefined;
   readonly #tls: Tls | undefined;
   readonly #open = new Set<Connection>();
-  #moves = 0;
+  readonly #proxies: Proxies;
   #route: Route;
+  #isTryingSpares = false;
   #isClosed = false;
 
   constructor(settings: Settings) {
     this.#settings = settings;
     this.#login = settings.credentials && new Login(settings.credentials);
     this.#tls = settings.tlsFiles && new Tls(settings.tlsFiles);
+    this.#proxies = new Proxies(settings.hosts, settings.spares);
     this.#route = this.#newRoute();
     dropped.register(this, this.#open);
   }
@@ -32,11 +40,12 @@ export class Pool {
   }
 
   get proxyCount(): number {
-    return this.#settings.hosts.length;
+    return this.#proxies.order.length;
   }
 
+  /** It rises when the proxy or the list of them changes. */
   get moves(): number {
-    return this.#moves;
+    return this.#proxies.changes;
   }
 
   /** At a serial proxy a block is always short, because a heartbeat would wait behind it. */
@@ -50,16 +59,21 @@ export class Pool {
       throw new Error("The gate is closed");
     }
     if (this.#route.hasFailed) {
-      this.#moves++;
+      const left = this.#proxies.current;
+      this.#proxies.advance();
       this.#route = this.#newRoute();
+      if (!this.#isTryingSpares && this.#proxies.spares().length > 0) {
+        this.#isTryingSpares = true;
+        void this.#trySpares(left).finally(() => (this.#isTryingSpares = false));
+      }
     }
     return this.#route;
   }
 
   /** Returns the settings for another pool that starts with this one's proxy, secrets and certificates. */
   currentSettings(): Settings {
-    const hosts = this.#settings.hosts.map((_, index) => this.#host(this.#moves + index));
-    return { ...this.#settings, hosts, tlsFiles: this.#tls?.files };
+    const proxies = { hosts: this.#proxies.rotation(), spares: this.#proxies.spares() };
+    return { ...this.#settings, ...proxies, tlsFiles: this.#tls?.files };
   }
 
   close(): void {
@@ -68,13 +82,48 @@ export class Pool {
   }
 
   #newRoute(): Route {
-    const common = { login: this.#login, tls: this.#tls, heartbeatTimeoutMs: this.timeoutMs / 3 };
-    return new Route({ ...this.#host(this.#moves), ...common }, this.#open);
+    const onHosts = this.#proxies.onHosts.bind(this.#proxies);
+    return new Route({ ...this.#endpointOf(this.#proxies.current), login: this.#login, onHosts }, this.#open);
   }
 
-  #host(moves: number): Host {
-    return this.#settings.hosts[moves % this.proxyCount] as Host;
+  #endpointOf(host: Host): Endpoint {
+    return { ...host, login: undefined, tls: this.#tls, heartbeatTimeoutMs: this.timeoutMs / 3 };
   }
+
+  /** Connects to all spares at once, and takes the first that responds. */
+  async #trySpares(left: Host): Promise<void> {
+    await sleep(SPARE_DELAY_MS, undefined, { ref: false });
+    if (this.#isClosed || (this.#route.isConnected && this.#proxies.current !== left)) {
+      return;
+    }
+    const probes = this.#proxies.spares().map((host) => probe(host, this.#endpointOf(host), this.#open));
+    const spare = await Promise.any(probes).catch(() => undefined);
+    if (spare) {
+      const route = this.#route;
+      this.#proxies.onResponded(spare, !route.isConnected);
+      if (!route.isConnected) {
+        this.#route = this.#newRoute();
+        route.abandon();
+      }
+    }
+  }
+}
+
+/** It does not log in, because a login needs the servers. Even the refusal shows that the proxy is there. */
+async function probe(host: Host, endpoint: Endpoint, open: Set<Connection>): Promise<Host> {
+  const connection = new Connection(endpoint, () => undefined);
+  open.add(connection);
+  try {
+    await connection.ready(endpoint.heartbeatTimeoutMs);
+  } catch (error) {
+    if (!hasVerdict(error, "NOAUTH")) {
+      throw error;
+    }
+  } finally {
+    open.delete(connection);
+    connection.drain();
+  }
+  return host;
 }
 
 function closeAll(connections: Set<Connection>): void {

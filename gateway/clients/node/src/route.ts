@@ -42,6 +42,20 @@ export class Route {
     return this.#idle !== undefined;
   }
 
+  get isConnected(): boolean {
+    return !this.hasFailed && (this.isSerial || [...this.#shared.values()].some(({ mode }) => mode));
+  }
+
+  /** Gives up a route that has not connected, so that its commands are repeated on another. */
+  abandon(): void {
+    for (const connection of this.#shared.values()) {
+      if (!connection.mode) {
+        connection.close("timeout");
+      }
+    }
+    this.#fail();
+  }
+
   send(attempt: Attempt): Promise<unknown> {
     const shared = this.#shared.get(attempt.lane.channel);
     const isReady = shared?.mode === "multiplexed" && !shared.isClosed;
@@ -114,8 +128,8 @@ export class Route {
       return false;
     }
     // A login needs the servers, which may be slow. Without one, even a refusal shows that the proxy is alive.
-    const connection =
-      late.mode === "multiplexed" ? late : new Connection({ ...this.endpoint, login: undefined }, () => undefined);
+    const anonymous = { ...this.endpoint, login: undefined, onHosts: undefined };
+    const connection = late.mode === "multiplexed" ? late : new Connection(anonymous, () => undefined);
     try {
       await connection.ready(timeoutMs);
       await connection.send(["PING"], { timeoutMs }, false);

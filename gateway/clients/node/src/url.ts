@@ -12,6 +12,8 @@ export interface Host {
 /** It is plain data, which can be sent to another thread. */
 export interface Settings {
   hosts: Host[];
+  /** The further proxies that another thread has learned of. */
+  spares?: Host[];
   credentials: Credentials | undefined;
   /** It is undefined without TLS. */
   tlsFiles: TextFile[] | undefined;
@@ -103,7 +105,7 @@ function ordered(hosts: Host[], order: string): Host[] {
   return ranked.sort((one, other) => one.rank - other.rank).map(({ host }) => host);
 }
 
-function hostOf(text: string): Host {
+export function hostOf(text: string): Host {
   const [, address, name, digits = "7379"] = HOST.exec(text) ?? [];
   const host = address ?? name;
   const port = Number(digits);

@@ -9,7 +9,8 @@ export const grantAll = (command) => (command === "FG.ACQUIRE" ? GRANT : "+OK\r\
 
 /**
  * Starts a proxy for one test. `replyTo` returns the reply to a command, or nothing for silence, and `deliver` writes
- * it. The result has the `host` for a URL, the open `sockets`, and the `commands` so far.
+ * it. `FG.HOSTS` gets no reply but from `report`. The result also has the `host` for a URL, the open `sockets`, and
+ * the `commands` so far.
  */
 export async function startProxy(
   context,
@@ -22,7 +23,7 @@ export async function startProxy(
     const parser = new ReplyParser((words) => {
       const command = String(words[0]);
       const prefix = number === undefined ? "" : `*2\r\n:${number++}\r\n`;
-      const reply = replyTo(command, socket, words.map(String));
+      const reply = command !== "FG.HOSTS" && replyTo(command, socket, words.map(String));
       commands.push(command);
       if (command === "FG.MULTIPLEX" && reply === "+OK\r\n") {
         number = 0;
@@ -39,10 +40,16 @@ export async function startProxy(
   };
   const server = tls ? createTlsServer(tls, serve) : createServer(serve);
   await once(server.listen(0, "127.0.0.1"), "listening");
-  context.after(() => {
+  const stop = () => {
     server.close();
     sockets.forEach((socket) => socket.destroy());
-  });
+  };
+  context.after(stop);
   const { port } = server.address();
-  return { host: `127.0.0.1:${port}`, port, sockets, commands };
+  const bulk = (text) => `$${text.length}\r\n${text}\r\n`;
+  const report = (cluster, version, proxies) => {
+    const hosts = `*${proxies.length}\r\n${proxies.map(({ host }) => bulk(host)).join("")}`;
+    sockets.forEach((socket) => socket.write(`*2\r\n:0\r\n*3\r\n${bulk(cluster)}:${version}\r\n${hosts}`));
+  };
+  return { host: `127.0.0.1:${port}`, port, sockets, commands, report, stop };
 }

@@ -57,7 +57,7 @@ describe("a gate", { concurrency: true, timeout: 60_000 }, () => {
       const deliver = (socket, text) => delay(800).then(() => socket.write(text));
       const proxy = await startProxy(context, { deliver });
       assert.equal(await tokenOf(gateOf(context, [proxy]), { timeoutMs }), 7n);
-      assert.deepEqual(proxy.commands, ["AUTH", "FG.MULTIPLEX", "FG.ACQUIRE", "FG.RELEASE"]);
+      assert.deepEqual(proxy.commands, ["AUTH", "FG.MULTIPLEX", "FG.HOSTS", "FG.ACQUIRE", "FG.RELEASE"]);
     });
   }
 
@@ -100,6 +100,50 @@ describe("a gate", { concurrency: true, timeout: 60_000 }, () => {
     };
     const gate = gateOf(context, [await startProxy(context, { replyTo, deliver })], "3s");
     assert.equal(String(await gate.last("a")), "sl\r\now");
+  });
+});
+
+describe("a gate that gets its cluster's hosts", { concurrency: true, timeout: 60_000 }, () => {
+  /** The ping's reply follows the report on the same connection. */
+  async function report(gate, proxy, ...list) {
+    await gate.ping();
+    proxy.report(...list);
+    await gate.ping();
+  }
+
+  test("outlives every host of its URL, twice", async (context) => {
+    const [a, b, c] = await Promise.all([1, 2, 3].map(() => startProxy(context)));
+    const gate = gateOf(context, [a]);
+    await report(gate, a, "c1", 1, [b]);
+    a.stop();
+    await report(gate, b, "c1", 2, [c]);
+    b.stop();
+    assert.equal(await tokenOf(gate), 7n);
+    assert.ok(c.commands.includes("FG.ACQUIRE"));
+  });
+
+  test("ignores an older list, another cluster's, and a malformed one", async (context) => {
+    const [a, listed, other] = await Promise.all([1, 2, 3].map(() => startProxy(context)));
+    const gate = gateOf(context, [a]);
+    await report(gate, a, "c1", 5, [a, listed]);
+    await report(gate, a, "c1", 4, [other]);
+    await report(gate, a, "c2", 6, [other]);
+    await report(gate, a, "c1", 6, [other, { host: "no host" }]);
+    a.stop();
+    assert.equal(await tokenOf(gate), 7n);
+    assert.deepEqual(other.commands, []);
+  });
+
+  test("sends no login and no command to a reported host that is silent", async (context) => {
+    const [balancer, hidden] = [await startProxy(context), await startProxy(context, { replyTo: UNUSABLE.silent })];
+    const gate = gateOf(context, [balancer]);
+    await report(gate, balancer, "c1", 0, [hidden]);
+    while (hidden.commands.length < 2) {
+      balancer.sockets.forEach((socket) => socket.destroy());
+      assert.equal(await tokenOf(gate), 7n);
+      await delay(100);
+    }
+    assert.deepEqual(new Set(hidden.commands), new Set(["FG.MULTIPLEX"]));
   });
 });
 

@@ -2,6 +2,7 @@
 
 import _socket
 import ssl
+from collections.abc import Callable
 from functools import partial
 from time import monotonic
 from typing import Any
@@ -12,10 +13,11 @@ from ._reactor import Reactor
 from ._resp import Parser, encode
 from ._tasks import Event
 from ._tls import TlsSession
-from ._url import Settings
+from ._url import Address, Settings
 
 _READ_LENGTH = 64 * 1024
 _PING = encode(["PING"])
+_HOSTS = encode(["FG.HOSTS"])
 
 
 class Reply(Event):
@@ -25,7 +27,9 @@ class Reply(Event):
 class Connection:
     """Runs on the reactor. With a proxy that lacks `FG.MULTIPLEX`, it must get one command at a time."""
 
-    def __init__(self, reactor: Reactor, settings: Settings, address: tuple[str, int]) -> None:
+    def __init__(
+        self, reactor: Reactor, settings: Settings, address: Address, on_hosts: Callable[[Any], None] | None = None
+    ) -> None:
         self.settled = Event()  # It is ready, or has failed.
         self.failure: FencegateError | None = None
         self.failed_at = 0.0
@@ -42,6 +46,7 @@ class Connection:
         self._reactor = reactor
         self._settings = settings
         self._address = address
+        self._on_hosts = on_hosts
         self._socket: _socket.socket | None = None
         self._tls: TlsSession | None = None
         self._secret = ""
@@ -195,12 +200,18 @@ class Connection:
             self._settings.login.on_accepted(self._secret)
         else:
             self.is_multiplexed = value == b"OK"
+            if self.is_multiplexed and self._on_hosts:
+                self._next_number = 1  # Request 0 gets a reply at each change, so nobody awaits it.
+                self._write(_HOSTS)
             self.settled.set()
 
     def _on_reply(self, value: Any) -> None:
         number = None if self.is_multiplexed else self._next_number - 1
         if self.is_multiplexed and isinstance(value, list):
             number, value = value
+            if number == 0 and self._on_hosts:
+                self._on_hosts(value)
+                return
         if not isinstance(number, int) or number not in self._pending:
             self.close(value if isinstance(value, FencegateError) else "an unexpected reply")
             return
@@ -220,7 +231,7 @@ class Connection:
         return refusal
 
 
-def _open_socket(address: tuple[str, int], timeout: float) -> _socket.socket:
+def _open_socket(address: Address, timeout: float) -> _socket.socket:
     """Uses the module `_socket`, which gevent does not patch. The addresses of a name share the timeout."""
     candidates = _socket.getaddrinfo(*address, 0, _socket.SOCK_STREAM)
     cause = "the name has no address"

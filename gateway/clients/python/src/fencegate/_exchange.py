@@ -94,7 +94,7 @@ class Exchange:
                 except Refused as refused:
                     refusals += 1
                     self._login_refusals += isinstance(refused.error, LoginRefused)
-                    if max(refusals, self._login_refusals) == self._pool.proxy_count:
+                    if max(refusals, self._login_refusals) >= self._pool.proxy_count:
                         raise refused.error from None
         finally:
             if is_windowed:

@@ -2,14 +2,16 @@
 
 import copy
 import random
+from dataclasses import replace
 from time import monotonic
 from typing import Any
 
 from ._connection import Connection, Reply
 from ._errors import FencegateError, InDoubt, LoginRefused, Unreachable
+from ._proxies import Proxies
 from ._reactor import Reactor
 from ._tasks import Event, Operation, Semaphore
-from ._url import Settings
+from ._url import Address, Settings
 
 # How long the proxy holds a waiting command. A short time shows a silent proxy.
 BLOCK_MS = 2000
@@ -24,6 +26,8 @@ _ATTEMPT_MIN = 0.05
 _IDLE_TIME = 60  # A connection that ends after this much silence was closed for being idle.
 _SLOW_BYTES_PER_SECOND = 64 * 1024
 _SENDING_TIME_MAX = 16
+_SPARE_DELAY = 0.25  # If the next proxy has not responded by then, the spares are tried beside it.
+_SPARE_POLL = 0.02
 
 jitter = random.SystemRandom()  # It leaves the application's seeded generator alone.
 
@@ -53,11 +57,15 @@ class Lane(Semaphore):
 
 
 class _Proxy:
-    def __init__(self, index: int) -> None:
-        self.index = index
+    def __init__(self, address: Address) -> None:
+        self.address = address
         self.shared: dict[str, Connection] = {}
         self.is_serial = False  # An earlier release needs a connection for each command in flight.
         self.idle: list[Connection] = []
+
+    @property
+    def is_connected(self) -> bool:
+        return self.is_serial or any(each.settled.is_set and not each.failure for each in self.shared.values())
 
     def take(self, purpose: str) -> Connection | None:
         if self.is_serial:
@@ -70,7 +78,6 @@ class Pool:
 
     def __init__(self, reactor: Reactor, settings: Settings) -> None:
         self.timeout = settings.timeout
-        self.proxy_count = len(settings.hosts)
         self.lanes = {
             "FG.RENEW": Lane("leases", 128),
             **dict.fromkeys(("FG.RELEASE", "FG.CANCEL", "FG.LASTEND"), Lane("leases", 128)),
@@ -80,7 +87,13 @@ class Pool:
         }
         self._reactor = reactor
         self._settings = settings
-        self._proxy = _Proxy(0)
+        self._proxies = Proxies(settings.hosts)
+        self._proxy = _Proxy(self._proxies.current)
+        self._is_trying_spares = False
+
+    @property
+    def proxy_count(self) -> int:
+        return len(self._proxies.order)
 
     def next_block_ms(self, command: str) -> int:
         if self._proxy.is_serial:  # A heartbeat would wait behind the command.
@@ -150,7 +163,7 @@ class Pool:
         # A stopping proxy closes its connections one by one, and still accepts new ones.
         if any(_was_dropped(other) for other in (connection, *proxy.shared.values()) if other):
             self._leave(proxy)
-        connection = Connection(self._reactor, self._settings, self._settings.hosts[self._proxy.index])
+        connection = Connection(self._reactor, self._settings, self._proxy.address, self._proxies.on_hosts)
         if not self._proxy.is_serial:
             self._proxy.shared[lane.purpose] = connection
         return connection
@@ -170,11 +183,51 @@ class Pool:
     def _leave(self, proxy: _Proxy) -> None:
         """Moves to the next proxy. Commands in flight may still get their replies from this one."""
         if proxy is self._proxy:
-            self._proxy = _Proxy((proxy.index + 1) % len(self._settings.hosts))
-            for connection in (*proxy.shared.values(), *proxy.idle):
-                if not connection.users:
-                    connection.close()
-            proxy.shared.clear()
+            self._proxies.advance()
+            self._move()
+            if self._proxies.spares() and not self._is_trying_spares:
+                self._reactor.spawn(self._try_spares(proxy.address))
+
+    def _move(self) -> None:
+        proxy, self._proxy = self._proxy, _Proxy(self._proxies.current)
+        for connection in (*proxy.shared.values(), *proxy.idle):
+            if not connection.users:
+                connection.close()
+        proxy.shared.clear()
+
+    def _try_spares(self, left: Address) -> Operation[None]:
+        """Connects to all spares at once. It does not log in, because a login needs the servers."""
+        self._is_trying_spares = True
+        probes: dict[Address, Connection] = {}
+        try:
+            yield Event(), monotonic() + _SPARE_DELAY
+            if self._proxy.address == left or not self._proxy.is_connected:
+                anonymous = replace(self._settings, login=None)
+                spares = self._proxies.spares()
+                jitter.shuffle(spares)
+                probes = {spare: Connection(self._reactor, anonymous, spare) for spare in spares}
+            end = monotonic() + self.timeout / 3
+            while probes and monotonic() < end and not self._reactor.is_closed:
+                yield Event(), monotonic() + _SPARE_POLL
+                for spare in [spare for spare, probe in probes.items() if probe.settled.is_set]:
+                    probe = probes.pop(spare)
+                    if not isinstance(probe.failure, Unreachable):
+                        self._on_spare_responded(spare)
+                        end = 0
+                    probe.close()
+        finally:
+            self._is_trying_spares = False
+            for probe in probes.values():
+                probe.close()
+
+    def _on_spare_responded(self, spare: Address) -> None:
+        is_chosen = not self._proxy.is_connected
+        self._proxies.on_responded(spare, is_chosen=is_chosen)
+        if is_chosen:
+            connecting = list(self._proxy.shared.values())
+            self._move()
+            for connection in connecting:
+                connection.close("timeout")  # Its commands have not been sent.
 
 
 def _sending_time(connection: Connection) -> float:

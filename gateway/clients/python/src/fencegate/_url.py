@@ -16,10 +16,12 @@ _HOST = re.compile(r"(?:\[([\w:.%]+)\]|([\w.-]+))(?::(\d{1,5}))?")
 _TLS_PARAMETERS = ("ca", "cert", "key")
 _PARAMETERS = ("ttl", "timeout", "credentials", "order", *_TLS_PARAMETERS)
 
+Address = tuple[str, int]
+
 
 @dataclass(frozen=True)
 class Settings:
-    hosts: list[tuple[str, int]]
+    hosts: list[Address]
     login: Login | None
     tls: Tls | None
     ttl: float
@@ -53,7 +55,7 @@ def parse(url: str | None) -> Settings:
         raise ValueError("The URL has both name:secret@ and credentials")
     login = None if name is None else Login(unquote(name), unquote(secret))
     return Settings(
-        hosts=_ordered([_host(host) for host in hosts.split(",")], parameters.get("order", "random")),
+        hosts=_ordered([address_of(host) for host in hosts.split(",")], parameters.get("order", "random")),
         login=Login.read(parameters["credentials"]) if "credentials" in parameters else login,
         tls=Tls(files) if scheme == "tls" else None,
         ttl=_seconds("ttl", parameters.get("ttl", "30s"), 0.05),
@@ -61,14 +63,14 @@ def parse(url: str | None) -> Settings:
     )
 
 
-def _ordered(hosts: list[tuple[str, int]], order: str) -> list[tuple[str, int]]:
+def _ordered(hosts: list[Address], order: str) -> list[Address]:
     if order not in ("random", "listed"):
         raise ValueError("The URL parameter order must be random or listed")
     # The application may have given the shared generator the same seed in all its processes.
     return hosts if order == "listed" else random.SystemRandom().sample(hosts, len(hosts))
 
 
-def _host(text: str) -> tuple[str, int]:
+def address_of(text: str) -> Address:
     match = _HOST.fullmatch(text)
     if not match or not 0 < int(match[3] or 7379) < 65536:
         raise ValueError(f"A host or port of the URL is invalid; write {_SYNTAX}")

@@ -1,5 +1,6 @@
 package io.fencegate.client;
 
+import io.fencegate.client.connection.address.HostTracker;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.RefusedException;
@@ -26,6 +27,7 @@ import io.fencegate.client.lease.WatchListener;
 import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.link.HostSource;
 import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogState;
@@ -83,16 +85,21 @@ public final class FencegateClient implements AutoCloseable {
     /** Null unless the client connects through a proxy, and so never uses {@link #link}. */
     private final RelayLink relay;
 
+    /** Null if the client uses a proxy, or shares a tracker. */
+    private final HostTracker ownHosts;
+
     private final LeaseCalls leases;
     private final GatewayLinks gateways;
     private final FetchLinks fetches;
     private boolean isClosed;
 
-    private FencegateClient(final ClientConfig shared, final RelayLink relay) {
+    private FencegateClient(final ClientConfig shared, final RelayLink relay, final HostSource hosts) {
         this.relay = relay;
+        this.ownHosts = hosts == null ? newHostTracker(shared, HostTracker.CLIENT_INTERVAL) : null;
         final boolean isSoleHolder = shared.clientIdPolicy() != ClientIdPolicy.EXPLICIT;
         this.config = shared.withClientId(shared.clientIdPolicy().next(shared.clientId()));
-        this.link = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs(), thread);
+        this.link = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs(), thread)
+                .follow(hosts == null ? ownHosts : hosts);
         this.leases = config.ingressEndpoints() == null
                 ? null
                 : new LeaseCalls(
@@ -129,9 +136,23 @@ public final class FencegateClient implements AutoCloseable {
      * @throws IllegalStateException if a required JVM flag is missing
      */
     public static FencegateClient connect(final ClientConfig config) {
-        final FencegateClient client = connectLazily(config);
+        return awaitDriver(connectLazily(config));
+    }
+
+    /**
+     * Internal: like {@link #connect(ClientConfig)}, for a client that shares the source of its servers' addresses.
+     *
+     * @param config the settings
+     * @param hosts from {@link #newHostTracker} with the same servers; the caller closes it after the client
+     * @return the client
+     */
+    public static FencegateClient connect(final ClientConfig config, final HostSource hosts) {
+        return awaitDriver(connectLazily(config, hosts));
+    }
+
+    private static FencegateClient awaitDriver(final FencegateClient client) {
         try {
-            client.link.await(new CallTimer(() -> 0), config.connectTimeoutNs());
+            client.link.await(new CallTimer(() -> 0), client.config.connectTimeoutNs());
         } catch (final RuntimeException ex) {
             client.close();
             throw ex;
@@ -146,8 +167,30 @@ public final class FencegateClient implements AutoCloseable {
      * @return the client
      */
     public static FencegateClient connectLazily(final ClientConfig config) {
+        return connectLazily(config, null);
+    }
+
+    /**
+     * Internal: like {@link #connect(ClientConfig, HostSource)}, but leaves the media driver to the first use too.
+     *
+     * @param config the settings
+     * @param hosts the source of the servers' addresses, or null for one of the client's own
+     * @return the client
+     */
+    public static FencegateClient connectLazily(final ClientConfig config, final HostSource hosts) {
         JvmFlags.check();
-        return new FencegateClient(Objects.requireNonNull(config, "config"), null);
+        return new FencegateClient(Objects.requireNonNull(config, "config"), null, hosts);
+    }
+
+    /**
+     * Internal: creates a tracker of the host list, which several clients may share.
+     *
+     * @param config the settings that name the servers
+     * @param interval the mean pause between two queries while no server is missed
+     * @return the tracker
+     */
+    public static HostTracker newHostTracker(final ClientConfig config, final Duration interval) {
+        return new HostTracker(config.ingressEndpoints(), config.gatewayChannel(), interval, new LazyDriver());
     }
 
     /**
@@ -162,7 +205,8 @@ public final class FencegateClient implements AutoCloseable {
         return new FencegateClient(
                 config.withSequencer(proxies, ClientConfig.EGRESS_CHANNEL_DEFAULT)
                         .withGateway(proxies),
-                relay);
+                relay,
+                HostSource.NONE);
     }
 
     private CallTimer timer(final IntSupplier otherWork) {
@@ -696,7 +740,7 @@ public final class FencegateClient implements AutoCloseable {
         final boolean wasInterrupted = Thread.interrupted();
         try {
             isClosed = true;
-            CloseHelper.quietCloseAll(fetches, gateways, leases, link, relay);
+            CloseHelper.quietCloseAll(fetches, gateways, leases, link, relay, ownHosts);
             RecordMethodCache.evict();
         } finally {
             if (wasInterrupted) {

@@ -48,7 +48,7 @@ final class GatewayLinks implements AutoCloseable {
             final GatewayLink.Settings settings = new GatewayLink.Settings(
                     channels.get(index), config.login(), config.clientId(), config.label(), config.times());
             final GatewayPlace address = relay == null
-                    ? GatewayPlace.of(settings.channel(), config.login()).measuredBy(aeron.delay())
+                    ? GatewayPlace.of(settings.channel(), config.login()).following(aeron, index)
                     : GatewayPlace.through(relay, index, config.login());
             links[index] = new GatewayLink(settings, address, aeron, thread, timers.apply(() -> pollOthers(own)));
         }

@@ -1,5 +1,6 @@
 package io.fencegate.proxy;
 
+import io.fencegate.client.relay.Topology;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.connection.Connections;
@@ -54,6 +55,7 @@ final class EventLoop implements AutoCloseable {
     private long waitNs = PollSchedule.NO_WAIT;
     private volatile long housekeepingNs;
     private volatile String unreachableServer;
+    private Topology topology = Topology.UNKNOWN;
     private GradualClose gradualClose;
     private volatile boolean isMovingClients;
     private volatile boolean isStopping;
@@ -160,6 +162,11 @@ final class EventLoop implements AutoCloseable {
         int socketWork = sockets.run(waitNs, TASKS_NS) - datagrams.receive(driver);
         final long nowNs = clock.nanoTime();
         final int backendWork = backend.doWork(nowNs);
+        if (backend.topology() != topology) {
+            topology = backend.topology();
+            relays.onTopology(topology);
+            connections.onTopology();
+        }
         socketWork += relays.doWork();
         int connectionWork = connections.doWork();
         if (nowNs - housekeepingNs >= HOUSEKEEPING_INTERVAL_NS) {

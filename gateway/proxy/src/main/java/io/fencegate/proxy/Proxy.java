@@ -27,6 +27,7 @@ public final class Proxy implements AutoCloseable {
     }
 
     private final ProxyCounters counters = new ProxyCounters();
+    private final Backend backend;
     private final TlsServer tls;
     private final EventLoop loop;
     private final InetSocketAddress address;
@@ -57,6 +58,7 @@ public final class Proxy implements AutoCloseable {
             CloseHelper.quietCloseAll(startedLoop == null ? backend : startedLoop, startedTls);
             throw failure;
         }
+        this.backend = backend;
         tls = startedTls;
         loop = startedLoop;
     }
@@ -84,6 +86,11 @@ public final class Proxy implements AutoCloseable {
 
     public long counter(final ProxyCounter counter) {
         return counters.get(counter);
+    }
+
+    /** Returns whether the proxy finds its servers by itself when their hosts change. */
+    public boolean followsCluster() {
+        return backend.followsCluster();
     }
 
     /** Returns false once the proxy has stopped, and while its event loop is stuck. */

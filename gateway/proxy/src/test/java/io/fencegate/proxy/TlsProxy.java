@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.fencegate.client.ClientConfig;
 import io.fencegate.harness.TcpForwarder;
+import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.engine.ClientBackend;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import java.io.IOException;
@@ -29,12 +30,17 @@ public final class TlsProxy implements AutoCloseable {
     /** {@code clientCa} may be null. */
     TlsProxy(final ClientConfig servers, final TestCertificate certificate, final Path clientCa, final int javaClients)
             throws IOException {
+        this(ClientBackend.connect(servers), certificate, clientCa, javaClients);
+    }
+
+    TlsProxy(final Backend backend, final TestCertificate certificate, final Path clientCa, final int javaClients)
+            throws IOException {
         pem = TestCertificate.write(
                 directory.resolve("proxy.pem"), certificate.certificatePem() + certificate.keyPem());
         proxy = Proxy.launch(
                 new ProxyConfig(
                         ProxyFixture.LOOPBACK, pem, pem, clientCa, false, false, 100, Duration.ZERO, javaClients),
-                ClientBackend.connect(servers),
+                backend,
                 failure::set);
     }
 

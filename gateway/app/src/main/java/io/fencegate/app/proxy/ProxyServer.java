@@ -34,7 +34,8 @@ import org.agrona.CloseHelper;
 import org.slf4j.event.Level;
 
 /**
- * Runs a proxy: launches it, publishes its counters, and launches it again on the same port when its servers have moved.
+ * Runs a proxy: launches it, publishes its counters, and launches it again on the same port when its servers have moved
+ * other than by a change of a cluster's hosts.
  * Beside the servers of {@code fencegate server} it does so after a failure too, which otherwise halts the process.
  *
  * <p>Runs on the main thread.
@@ -166,7 +167,10 @@ public final class ProxyServer {
             ProxySettings.requireSequencerTokens(settings);
             final ClientConfig client = ClientSettings.of(settings, settings.text(Settings.CLIENT_AERON_DIRECTORY))
                     .withLogin(login);
-            proxy = threads.launch(() -> Proxy.launch(config, ClientBackend.connect(client), this::onFailure));
+            proxy = threads.launch(() -> Proxy.launch(
+                    config,
+                    isRestarted ? ClientBackend.connectOnHost(client) : ClientBackend.connect(client),
+                    this::onFailure));
         } catch (final IllegalArgumentException | UncheckedIOException unusable) {
             throw new ConfigurationException(unusable.getMessage());
         }
@@ -193,7 +197,7 @@ public final class ProxyServer {
                 stopAfterFailure();
             }
             final Map<Setting<?>, String> addresses = target.current();
-            if (!addresses.isEmpty() && (proxy == null || !addresses.equals(servers))) {
+            if (!addresses.isEmpty() && (proxy == null || !addresses.equals(servers) && !proxy.followsCluster())) {
                 if (proxy != null) {
                     ServerLog.writeLater(Level.INFO, "the servers have moved, so the proxy closes its connections");
                     stop();

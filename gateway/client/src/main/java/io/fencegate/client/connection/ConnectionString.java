@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * fencegate:local[?parameter=value&...]
  * }</pre>
  *
- * <p>The hosts are the sequencer's nodes, in node order; their default port is 13110. The second form has no sequencer,
+ * <p>The hosts are some or all of the sequencer's nodes; their default port is 13110. The second form has no sequencer,
  * for tokens from another lock service. The third connects through proxies, whose default port is 7379; {@code
  * fencegate+tcp://} does so without TLS. The last finds a {@code fencegate up} on this machine. Each accessor names the
  * parameter that it returns.

@@ -7,6 +7,7 @@ import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.client.connection.address.HostLookup;
+import io.fencegate.client.connection.address.HostTracker;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.connection.engine.ClientSource;
 import io.fencegate.client.connection.engine.Heap;
@@ -20,6 +21,7 @@ import io.fencegate.client.link.DriverWait;
 import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.link.Libraries;
 import io.fencegate.client.link.ResponseWait;
+import io.fencegate.client.link.ServerList;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginFile;
 import io.fencegate.client.sequencer.SequencerLink;
@@ -28,6 +30,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +56,11 @@ final class Connector implements ClientSource {
     private volatile LocalEndpoints local;
     private volatile NotReachableException connectFailure;
     private MediaDriver driver;
+
+    /** It outlives a client, because the configured hosts may all be gone when the next one connects. */
+    private HostTracker hosts;
+
+    private List<String> trackedServers;
 
     /** Kept between attempts, because a driver whose clock is off shows only by a heartbeat that advances. */
     private AeronLink driverProbe;
@@ -85,7 +94,7 @@ final class Connector implements ClientSource {
         while (true) {
             try {
                 local = url.isLocal() ? LocalEndpoints.read(directory) : null;
-                final FencegateClient client = FencegateClient.connect(checkedConfig(local));
+                final FencegateClient client = connectWith(checkedConfig(local));
                 return needsSequencer ? awaitSequencer(client, startNs, limitNs) : client;
             } catch (final NotReachableException failure) {
                 if (isPermanent(failure) || System.nanoTime() - startNs >= timeoutNs) {
@@ -95,6 +104,16 @@ final class Connector implements ClientSource {
             limitNs = timeoutNs + RECHECK_NS;
             LockSupport.parkNanos(RETRY_NS);
         }
+    }
+
+    private FencegateClient connectWith(final ClientConfig config) {
+        final List<String> servers = Arrays.asList(config.ingressEndpoints(), config.gatewayChannel());
+        if (!servers.equals(trackedServers)) {
+            CloseHelper.close(hosts);
+            hosts = FencegateClient.newHostTracker(config, HostTracker.CLIENT_INTERVAL);
+            trackedServers = servers;
+        }
+        return FencegateClient.connect(config, hosts);
     }
 
     @Override
@@ -151,9 +170,9 @@ final class Connector implements ClientSource {
         return client;
     }
 
-    /** A restarted {@code fencegate up} picks new sequencer ports. Looks once a second. */
+    /** A restarted {@code fencegate up} picks new sequencer ports. The client follows a cluster by itself. */
     private boolean hasMoved() {
-        if (local == null || System.nanoTime() - checkedNs < RECHECK_NS) {
+        if (local == null || System.nanoTime() - checkedNs < RECHECK_NS || hosts != null && hosts.isFollowing()) {
             return false;
         }
         checkedNs = System.nanoTime();
@@ -173,7 +192,7 @@ final class Connector implements ClientSource {
             final LocalEndpoints found = url.isLocal() ? LocalEndpoints.read(directory) : null;
             final ClientConfig config = checkedConfig(found);
             checkDriver(config);
-            final FencegateClient client = FencegateClient.connect(config);
+            final FencegateClient client = connectWith(config);
             local = found;
             isReset = false;
             connectFailure = null;
@@ -219,8 +238,9 @@ final class Connector implements ClientSource {
     private ClientConfig checkedConfig(final LocalEndpoints found) {
         checkNamesSequencer(found);
         final String sequencer = sequencerOf(found);
+        final ServerList current = hosts == null ? ServerList.CONFIGURED : hosts.current();
         // The reply address is chosen by the route to a node, so one of them must resolve first.
-        if (needsSequencer && !HostLookup.isAnyKnown(sequencer)) {
+        if (needsSequencer && !HostLookup.isAnyKnown(current.sequencerOr(sequencer))) {
             checkHosts(sequencer, null);
         }
         if (url.isGatewayDiscovered() && gateway == null) {
@@ -228,7 +248,7 @@ final class Connector implements ClientSource {
                     sequencer, Duration.ofNanos(Math.min(timeoutNs, DISCOVERY_TIMEOUT.toNanos())));
         }
         final ClientConfig config = config(Optional.ofNullable(found), sequencer);
-        if (gateway != null && !HostLookup.isAnyMemberKnown(gateway)) {
+        if (gateway != null && current.gateway() == null && !HostLookup.isAnyMemberKnown(gateway)) {
             checkHosts(gateway, null);
         }
         return config;
@@ -357,6 +377,6 @@ final class Connector implements ClientSource {
 
     @Override
     public void close() {
-        CloseHelper.close(driver);
+        CloseHelper.closeAll(hosts, driver);
     }
 }

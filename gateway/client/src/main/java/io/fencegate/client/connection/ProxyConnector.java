@@ -27,6 +27,9 @@ final class ProxyConnector implements ClientSource {
     /** The link for the next client, until it has connected; or null. */
     private RelayLink pending;
 
+    /** The link of a client that was reset, which knows the cluster's proxies; or null. */
+    private RelayLink previous;
+
     private int failedSearches;
     private volatile FencegateException connectFailure;
 
@@ -107,7 +110,10 @@ final class ProxyConnector implements ClientSource {
             if (current != null && !current.isOutdated()) {
                 return null;
             }
-            pending = new RelayLink(proxies, config.login(), sleeper).fitTo(config.callTimeoutNs());
+            pending = current == null && previous != null
+                    ? previous.successor()
+                    : new RelayLink(proxies, config.login(), sleeper);
+            pending.fitTo(config.callTimeoutNs());
             failedSearches = 0;
         }
         if (!pending.checkConnection()) {
@@ -142,6 +148,7 @@ final class ProxyConnector implements ClientSource {
     public void reset() {
         CloseHelper.quietClose(pending);
         pending = null;
+        previous = current == null ? previous : current;
         current = null;
     }
 

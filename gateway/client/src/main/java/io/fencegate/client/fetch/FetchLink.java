@@ -51,13 +51,14 @@ public final class FetchLink implements AutoCloseable {
     private final Supplier<Aeron> driver;
     private final ClientThread thread;
     private final ResponseSignal signal;
-    private final GatewayPlace gateway;
+    private final GatewayLink.Settings settings;
     private final Backoff backoff;
     private final RetryTimer timeout;
 
     /** Null for a single gateway. */
-    private final LeaderFinder finder;
+    private LeaderFinder finder;
 
+    private GatewayPlace gateway;
     private FetchConnection connection;
     private String lossReason = "reply=none";
     private long nowNs;
@@ -89,9 +90,10 @@ public final class FetchLink implements AutoCloseable {
         this.thread = thread;
         this.signal = signal;
         this.gateway = gateway;
+        this.settings = settings;
         backoff = times.newBackoff(bound -> ThreadLocalRandom.current().nextLong(bound + 1));
         timeout = times.newRetryTimer();
-        finder = gateway.members().isEmpty() ? null : new LeaderFinder(driver, gateway, settings.clientId(), "", times);
+        finder = LeaderFinder.ifReplicated(driver, gateway, settings.clientId(), "", times);
     }
 
     /** Starts or continues a request. It leaves the link when it ends or is detached. */
@@ -135,6 +137,10 @@ public final class FetchLink implements AutoCloseable {
 
     /** Runs a duty cycle, and returns the work count. */
     public int poll() {
+        final GatewayPlace current = gateway.current();
+        if (current != gateway) {
+            moveTo(current);
+        }
         if (connection == null) {
             return requests.isEmpty() ? 0 : reconnect();
         }
@@ -158,7 +164,22 @@ public final class FetchLink implements AutoCloseable {
         return sent + fragments;
     }
 
+    private void moveTo(final GatewayPlace current) {
+        if (connection != null && !current.keepsSessionsOf(gateway)) {
+            connection.lose("replaced=hosts");
+            drop();
+        }
+        CloseHelper.close(finder);
+        gateway = current;
+        finder = LeaderFinder.ifReplicated(driver, gateway, settings.clientId(), "", settings.times());
+        backoff.onSuccess();
+        timeout.onAnswered();
+    }
+
     private void superviseConnection() {
+        if (!isEstablished && finder == null) {
+            gateway.onMissed();
+        }
         if (isTimeoutStale) {
             isTimeoutStale = false;
             timeout.next(nowNs + (immediateCount == 0 && isEstablished ? WAIT_NS : 0));
@@ -212,6 +233,7 @@ public final class FetchLink implements AutoCloseable {
             return 0;
         }
         if (finder == null) {
+            gateway.onMissed();
             return connect(gateway);
         }
         if (findsLeader(false)) {

@@ -52,7 +52,6 @@ public final class GatewayLink implements AutoCloseable {
     private final WriterSessions writers = new WriterSessions();
     private final SessionPort disconnected = new Disconnected();
     private final Settings settings;
-    private final GatewayPlace address;
     private final AeronLink link;
     private final ClientThread thread;
     private final CallTimer timer;
@@ -62,8 +61,9 @@ public final class GatewayLink implements AutoCloseable {
     private final SilenceTimer silence = new SilenceTimer();
 
     /** Null for a single gateway. */
-    private final LeaderFinder finder;
+    private LeaderFinder finder;
 
+    private GatewayPlace address;
     private GatewaySession session;
     private GatewayIdentity known;
     private GatewayWentBackException wentBack;
@@ -114,9 +114,11 @@ public final class GatewayLink implements AutoCloseable {
         this.backoff = settings.times().newBackoff(JITTER);
         this.helloRetry = settings.times().newRetryTimer();
         this.readRetry = settings.times().newRetryTimer();
-        this.finder = address.members().isEmpty()
-                ? null
-                : new LeaderFinder(link, address, settings.clientId(), settings.label(), settings.times());
+        this.finder = newFinder();
+    }
+
+    private LeaderFinder newFinder() {
+        return LeaderFinder.ifReplicated(link, address, settings.clientId(), settings.label(), settings.times());
     }
 
     /** Gives the unused link of a warm-up a session with a stand-in for the gateway, which stores nothing. */
@@ -285,6 +287,10 @@ public final class GatewayLink implements AutoCloseable {
             linkPolledNs = nowNs;
             link.poll();
         }
+        final GatewayPlace current = address.current();
+        if (current != address) {
+            moveTo(current);
+        }
         if (finder != null) {
             return isClosed ? 0 : pollLeader(nowNs) + findLeader(nowNs);
         }
@@ -300,7 +306,10 @@ public final class GatewayLink implements AutoCloseable {
             } else if (session.hasServed()) {
                 backoff.onSuccess();
             }
-        } else if (wasConnecting && !session.isConnecting()) {
+            return workCount;
+        }
+        address.onMissed();
+        if (wasConnecting && !session.isConnecting()) {
             // A gateway that appears at the end of an attempt gets a whole timeout to respond.
             helloRetry.next(nowNs);
         } else if (!session.isLost() && helloRetry.isLate(nowNs - address.startDelayNs())) {
@@ -311,6 +320,26 @@ public final class GatewayLink implements AutoCloseable {
             return workCount + 1;
         }
         return workCount;
+    }
+
+    private void moveTo(final GatewayPlace current) {
+        if (session != null && !current.keepsSessionsOf(address)) {
+            session.lose("replaced=hosts");
+            lossReason = session.lossReason();
+            session.close();
+            session = null;
+        }
+        if (finder != null) {
+            sessionCount = finder.sessionCount();
+            finder.close();
+        }
+        address = current;
+        finder = newFinder();
+        if (finder != null) {
+            finder.continueAfter(sessionCount);
+        }
+        backoff.onSuccess();
+        helloRetry.onAnswered();
     }
 
     private int pollLeader(final long nowNs) {
@@ -402,6 +431,7 @@ public final class GatewayLink implements AutoCloseable {
     }
 
     private int connect(final long nowNs) {
+        address.onMissed();
         try {
             final SessionChannel.Factory channels = SessionChannel.to(address, StreamKind.WRITES, link);
             if (channels == null) {

@@ -3,6 +3,8 @@ package io.fencegate.client.gateway;
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.aeron.driver.Configuration;
+import io.fencegate.client.link.AeronLink;
+import io.fencegate.client.link.ServerList;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.session.LinkDelay;
@@ -54,6 +56,12 @@ public final class GatewayPlace {
     /** Null unless the gateway is reached over UDP by a client that measures its link. */
     private final LinkDelay delay;
 
+    /** Null unless a client follows this gateway when its hosts change. */
+    private final Followed followed;
+
+    /** The list that an address is part of, and the configured address, which holds while the list has none. */
+    private record Followed(AeronLink link, int partition, GatewayPlace configured, ServerList list) {}
+
     /** A gateway as a proxy's client addresses it. */
     record Relayed(RelayLink link, int partition, int member) {}
 
@@ -76,10 +84,12 @@ public final class GatewayPlace {
         this.relayed = relayed;
         isIpc = responseChannel.startsWith(CommonContext.IPC_CHANNEL);
         delay = null;
+        followed = null;
     }
 
-    private GatewayPlace(final GatewayPlace address, final LinkDelay delay) {
-        this.delay = delay;
+    private GatewayPlace(final GatewayPlace address, final LinkDelay delay, final Followed followed) {
+        this.delay = address.isIpc ? null : delay;
+        this.followed = followed;
         members =
                 address.members.stream().map(member -> member.measuredBy(delay)).toList();
         isMember = address.isMember;
@@ -92,7 +102,50 @@ public final class GatewayPlace {
 
     /** Returns this direct address for one client, whose sessions measure the link's delay and allow for it. */
     public GatewayPlace measuredBy(final LinkDelay shared) {
-        return isIpc ? this : new GatewayPlace(this, shared);
+        return isIpc ? this : new GatewayPlace(this, shared, null);
+    }
+
+    /** Returns this direct address of a partition's gateway for one client: measured, and tied to its link's hosts. */
+    public GatewayPlace following(final AeronLink link, final int partition) {
+        return new GatewayPlace(this, link.delay(), new Followed(link, partition, this, ServerList.CONFIGURED))
+                .current();
+    }
+
+    /** Returns where the gateway is now. While that is this address, it does not allocate. */
+    public GatewayPlace current() {
+        if (relayed != null) {
+            final int count = relayed.link().memberCounts().get(relayed.partition());
+            return count == Math.max(1, members.size()) ? this : through(relayed.link(), relayed.partition(), login);
+        }
+        if (followed == null || followed.link().hosts().current() == followed.list()) {
+            return this;
+        }
+        final ServerList list = followed.link().hosts().current();
+        final GatewayPlace configured = followed.configured();
+        return new GatewayPlace(
+                list.gateway() == null
+                        ? configured
+                        : of(partitions(list.gateway()).get(followed.partition()), login),
+                followed.link().delay(),
+                new Followed(followed.link(), followed.partition(), configured, list));
+    }
+
+    /**
+     * Returns whether a session with the address of which this is the {@link #current()} one is worth keeping. If its
+     * member was replaced, its silence starts a search.
+     */
+    public boolean keepsSessionsOf(final GatewayPlace earlier) {
+        return relayed == null
+                && followed.list().resizes() == earlier.followed.list().resizes()
+                && members.isEmpty() == earlier.members.isEmpty()
+                && (!members.isEmpty() || channel.equals(earlier.channel));
+    }
+
+    /** Notes that the gateway is needed and does not respond, so it may have moved. */
+    public void onMissed() {
+        if (followed != null) {
+            followed.link().hosts().onMissed();
+        }
     }
 
     /** Returns the address of a partition's gateway through a link that has connected. */

@@ -67,6 +67,26 @@ public final class LeaderFinder implements AutoCloseable {
                 new Connections());
     }
 
+    /** Returns a new finder, or null for a single gateway. */
+    public static LeaderFinder ifReplicated(
+            final Supplier<Aeron> driver,
+            final GatewayPlace gateway,
+            final long clientId,
+            final String label,
+            final CallTimes times) {
+        return gateway.members().isEmpty() ? null : new LeaderFinder(driver, gateway, clientId, label, times);
+    }
+
+    /** Returns the number of the last session. */
+    long sessionCount() {
+        return sessionCount;
+    }
+
+    /** Numbers the sessions above a link's earlier ones, because writers tell sessions apart by their numbers. */
+    void continueAfter(final long earlierCount) {
+        sessionCount = earlierCount;
+    }
+
     /**
      * Starts or continues the search.
      *
@@ -99,6 +119,9 @@ public final class LeaderFinder implements AutoCloseable {
         }
         final int current = isConnected ? leader : LeaderSearch.NONE;
         if (gateway.relayed() == null) {
+            if (isUrgent || !isConnected) {
+                gateway.onMissed();
+            }
             search.slowDown(0, gateway.startDelayNs());
             search.work(nowNs, current, isUrgent);
         } else {

@@ -28,10 +28,11 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
     private static final long HEARTBEAT_STALE_MS = TimeUnit.SECONDS.toMillis(3);
 
     private final LinkDelay delay = new LinkDelay();
-    private final String aeronDirectoryName;
     private final long driverTimeoutMs;
     private final ClientThread thread;
     private final boolean isOwnerDaemon;
+    private String aeronDirectoryName;
+    private HostSource hosts = HostSource.NONE;
     private UnmapGuard guard;
     private long staleHeartbeatMs;
     private long staleSeenNs;
@@ -79,6 +80,16 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
         return new AeronLink(otherDirectory, TimeUnit.MILLISECONDS.toNanos(driverTimeoutMs), thread, isOwnerDaemon);
     }
 
+    /** Sets where the users of this unused link find their servers, and the link its media driver. */
+    public AeronLink follow(final HostSource source) {
+        hosts = source;
+        return this;
+    }
+
+    public HostSource hosts() {
+        return hosts;
+    }
+
     /** Returns a live Aeron client, connecting if needed, or null with the cause in {@link #lastError()}. */
     @Override
     public Aeron get() {
@@ -105,7 +116,12 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
         if (linkageError != null) {
             throw linkageError;
         }
-        return aeron.isClosed() || hasConductorDied || isReplaced();
+        return aeron.isClosed() || hasConductorDied || hasMoved() || isReplaced();
+    }
+
+    private boolean hasMoved() {
+        final String directory = hosts.current().aeronDirectory();
+        return directory != null && !directory.equals(aeronDirectoryName);
     }
 
     private Thread newConductor(final Runnable runner) {
@@ -149,6 +165,9 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
     }
 
     private void connect() {
+        if (hasMoved()) {
+            aeronDirectoryName = hosts.current().aeronDirectory();
+        }
         DriverProbe found = null;
         try {
             found = DriverProbe.open(aeronDirectoryName);

@@ -50,11 +50,15 @@ public record ProxyAddresses(
         if (!isOrdered) {
             Collections.shuffle(order);
         }
-        return new ProxyAddresses(order, hasTls, authorities, certificate, key);
+        return with(order);
+    }
+
+    ProxyAddresses with(final List<InetSocketAddress> others) {
+        return new ProxyAddresses(others, hasTls, authorities, certificate, key);
     }
 
     ProxyAddresses onlyFirst() {
-        return new ProxyAddresses(proxies.subList(0, 1), hasTls, authorities, certificate, key);
+        return with(proxies.subList(0, 1));
     }
 
     /** Returns the address of one proxy, as {@code host:port}. */

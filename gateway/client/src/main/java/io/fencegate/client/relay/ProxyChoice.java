@@ -14,8 +14,8 @@ final class ProxyChoice {
     /** A client tries to return after one to three times this long. */
     static final long RETURN_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private final int count;
     private final Jitter jitter;
+    private int count;
     private int current = -1;
     private long returnNs;
 
@@ -31,6 +31,12 @@ final class ProxyChoice {
         current = index;
         hasTriedToReturn = false;
         postponeReturn(nowNs);
+    }
+
+    /** Notes a new list of proxies, and the index of the last one in it, or -1. */
+    void onReordered(final int newCount, final int index) {
+        count = newCount;
+        current = index;
     }
 
     /** Returns the index to try first. A client that is still connected, but reaches no server, tries each in turn. */

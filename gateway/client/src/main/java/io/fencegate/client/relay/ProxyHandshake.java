@@ -104,7 +104,7 @@ final class ProxyHandshake implements AutoCloseable {
         return hasReply;
     }
 
-    private static List<Integer> memberCounts(final String text) throws IOException {
+    static List<Integer> memberCounts(final String text) throws FramingException {
         final List<String> counts = Arrays.asList(text.split(",", -1));
         if (counts.size() > Partition.COUNT_MAX || !counts.stream().allMatch(count -> count.matches("[1-9]\\d?"))) {
             throw new FramingException("the list of partitions is malformed");

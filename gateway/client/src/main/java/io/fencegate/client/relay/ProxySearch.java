@@ -58,6 +58,7 @@ final class ProxySearch {
     private ProxySocket socket;
     private ProxyHandshake.Greeting greeting;
     private LoginRefusal refusal;
+    private boolean mayBeResized;
     private boolean mayPass;
     private boolean areAllDifferent = true;
     private boolean isCancelled;
@@ -103,6 +104,12 @@ final class ProxySearch {
         return this;
     }
 
+    /** Lets a search that has not started accept another number of members, as the client of a cluster must. */
+    ProxySearch allowResize(final boolean isAllowed) {
+        mayBeResized = isAllowed;
+        return this;
+    }
+
     /** Starts the search, after those whose clients need a connection before {@code dueNs}. */
     ProxySearch start(final long dueNs) {
         THREADS.execute(task, dueNs);
@@ -138,6 +145,10 @@ final class ProxySearch {
 
     int index() {
         return foundIndex;
+    }
+
+    ProxyAddresses addresses() {
+        return addresses;
     }
 
     ProxyHandshake.Greeting greeting() {
@@ -246,7 +257,7 @@ final class ProxySearch {
     }
 
     private synchronized void onGreeting(final ProxySocket opened, final ProxyHandshake.Greeting found) {
-        if (expected != null && !expected.equals(found.memberCounts())) {
+        if (expected != null && !fits(found.memberCounts())) {
             problems.add(addresses.name(index) + ": its partitions have " + found.memberCounts() + " members, not "
                     + expected);
         } else if (!isCancelled) {
@@ -258,6 +269,10 @@ final class ProxySearch {
                 foundIndex = index;
             }
         }
+    }
+
+    private boolean fits(final List<Integer> memberCounts) {
+        return mayBeResized ? memberCounts.size() == expected.size() : memberCounts.equals(expected);
     }
 
     private String describe(final SSLException failed) {

@@ -6,6 +6,7 @@ import io.fencegate.client.session.LinkDelay;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.SelectableChannel;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -37,6 +38,12 @@ final class RelayConnection {
 
     /** Whether the proxy is stopping. It serves this connection until the client has another. */
     boolean isAskedToMove;
+
+    /** The proxy's last report of its gateways' members, or null before the first. */
+    List<Integer> memberCounts;
+
+    /** The topology that came with it, until the link takes that. */
+    Topology topology;
 
     /** Counts the frames of streams that were sent, received or delivered, and the ends of streams. */
     long events;
@@ -109,10 +116,22 @@ final class RelayConnection {
                 isAskedToMove = true;
             } else if (input.type() == RelayProtocol.ECHO) {
                 delay.onEcho(nowNs);
+            } else if (input.type() == RelayProtocol.HOSTS) {
+                onHosts(input.buffer().getStringWithoutLengthAscii(input.bodyOffset(), input.bodyLength()));
             }
         }
         events += count;
         return count;
+    }
+
+    private void onHosts(final String text) throws FramingException {
+        final List<String> words = List.of(text.split(" ", -1));
+        final List<Integer> counts = ProxyHandshake.memberCounts(words.get(0));
+        topology = Topology.parse(words.subList(1, words.size()));
+        if (memberCounts == null) {
+            socket.output.add(RelayProtocol.HOSTS, 0, 0);
+        }
+        memberCounts = counts;
     }
 
     /** The next poll takes the time, which saves each write a reading of the clock. */

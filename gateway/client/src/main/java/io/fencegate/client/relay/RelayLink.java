@@ -11,6 +11,7 @@ import io.fencegate.client.session.PatientClock;
 import io.fencegate.core.login.LoginPlace;
 import io.fencegate.core.login.LoginRefusal;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +49,9 @@ public final class RelayLink implements AutoCloseable {
     /** A load balancer that leads back to a stopping proxy so often has no other, and the stop should not be delayed. */
     static final int MOVE_ATTEMPTS_MAX = 5;
 
+    /** A search that takes longer is joined by one among the {@linkplain KnownProxies spares}. */
+    private static final long SPARE_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private static final long OUTAGE_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Backoff backoff = new Backoff(RETRY_FIRST_NS, RETRY_LONGEST_NS, RelayLink::randomUpTo);
@@ -56,14 +60,24 @@ public final class RelayLink implements AutoCloseable {
     private final SleepPlan plan = new SleepPlan();
     private final SocketWait sleeper;
     private final ProxyAddresses addresses;
-    private final ProxyAddresses searchOrder;
     private final TlsFiles tlsFiles;
     private final ProxyChoice choice;
     private final Login login;
 
     private BooleanSupplier isServerMissed = () -> false;
     private RelayConnection connection;
+    private KnownProxies known;
+    private ProxyAddresses searchOrder;
+    private InetSocketAddress current;
+    private List<Integer> memberCounts;
     private ProxySearch search;
+    private ProxySearch spareSearch;
+    private long spareDueNs;
+    private boolean isSpareDue;
+
+    /** Whether the client is back at a stopping proxy, because the search has found no other. */
+    private boolean isAtStoppingProxy;
+
     private ProxySearch failedSearch;
     private int failedSearches;
     private int moveAttempts;
@@ -106,10 +120,19 @@ public final class RelayLink implements AutoCloseable {
         heartbeats.setWaiting(sleeper == null);
         this.sleeper = sleeper;
         this.addresses = addresses;
-        this.searchOrder = addresses.inSearchOrder();
+        this.known = new KnownProxies(addresses);
+        this.searchOrder = known.order();
         this.tlsFiles = new TlsFiles(addresses);
         this.login = login;
         this.choice = choice;
+    }
+
+    /** Returns a new link that knows the proxies that this one has learned. The URL's may all be gone. */
+    public RelayLink successor() {
+        final RelayLink next = new RelayLink(addresses, login, sleeper);
+        next.known = known;
+        next.updateOrder();
+        return next;
     }
 
     /** Shortens the waits for an unusable proxy, so that a call with this timeout has time left for the next. */
@@ -164,7 +187,9 @@ public final class RelayLink implements AutoCloseable {
         }
         final int workCount = connection == null ? 0 : connection.poll(nowNs);
         delay.decay(nowNs);
+        takeHosts();
         supervise(nowNs);
+        superviseSpares(nowNs);
         if (workCount == 0) {
             idleNs = System.nanoTime();
         }
@@ -225,6 +250,9 @@ public final class RelayLink implements AutoCloseable {
         } else if (!isConnected() || wasServerMissed || isServerMissed.getAsBoolean()) {
             plan.onPending();
         }
+        if (isSpareDue && spareSearch == null) {
+            plan.wakeWithin(spareDueNs - nowNs);
+        }
         return plan.end(nowNs, quietNs, loadDelayNs());
     }
 
@@ -272,6 +300,53 @@ public final class RelayLink implements AutoCloseable {
         connection = replacement;
     }
 
+    private void takeHosts() {
+        if (connection != null && connection.topology != null) {
+            if (connection.memberCounts.size() == memberCounts.size()) {
+                memberCounts = connection.memberCounts;
+            }
+            known.onTopology(connection.topology);
+            connection.topology = null;
+            updateOrder();
+        }
+    }
+
+    private void updateOrder() {
+        if (searchOrder != known.order()) {
+            searchOrder = known.order();
+            choice.onReordered(
+                    searchOrder.proxies().size(),
+                    current == null ? -1 : searchOrder.proxies().indexOf(current));
+        }
+    }
+
+    private void superviseSpares(final long nowNs) {
+        if (spareSearch == null && isSpareDue && nowNs - spareDueNs >= 0) {
+            isSpareDue = false;
+            final ProxyAddresses spares = known.spares();
+            if (!spares.proxies().isEmpty() && (needsProxy() || isAtStoppingProxy || isServerMissed.getAsBoolean())) {
+                spareSearch = newSearch(spares, 0);
+            }
+        } else if (spareSearch != null && spareSearch.isDone()) {
+            final ProxySearch ended = spareSearch;
+            spareSearch = null;
+            if (ended.refusal() != null) {
+                login.secrets().onRefused(ended.secret());
+            }
+            if (ended.socket() == null || isConnected() && isCurrent(ended)) {
+                ended.cancel();
+                return;
+            }
+            cancelSearch();
+            isReturning = false;
+            if (isAtStoppingProxy) {
+                moveTo(ended, nowNs);
+            } else {
+                onSearchEnded(ended, nowNs);
+            }
+        }
+    }
+
     private void supervise(final long nowNs) {
         if (connection != null && connection.loss() != null) {
             onLost(nowNs);
@@ -314,9 +389,18 @@ public final class RelayLink implements AutoCloseable {
 
     private void startSearch(final ProxyAddresses proxies, final int first) {
         isReturning = proxies != searchOrder;
+        search = newSearch(proxies, first);
+        if (!isReturning && !isSpareDue) {
+            isSpareDue = true;
+            spareDueNs = System.nanoTime() + SPARE_DELAY_NS + loadDelayNs() / 2;
+        }
+    }
+
+    private ProxySearch newSearch(final ProxyAddresses proxies, final int first) {
         final long nowNs = System.nanoTime();
-        search = new ProxySearch(proxies, login, first, memberCounts(), stepTimeoutNs, loadDelayNs(), sleeper)
+        return new ProxySearch(proxies, login, first, memberCounts, stepTimeoutNs, loadDelayNs(), sleeper)
                 .secureWith(tlsFiles)
+                .allowResize(known.hasCluster())
                 .start(nowNs + Math.min(plan.untilRenewalNs(nowNs), isIdle ? Heartbeats.IDLE_INTERVAL_NS : 0));
     }
 
@@ -349,6 +433,7 @@ public final class RelayLink implements AutoCloseable {
             if (ended.refusal() != null) {
                 login.secrets().onRefused(ended.secret());
             }
+            spareDueNs = nowNs;
             stepTimeoutNs = Math.min(2 * stepTimeoutNs, STEP_TIMEOUT_LONGEST_NS);
             backoff.onFailure(nowNs + randomUpTo(loadDelayNs() / 2));
             if (!hasConnection) {
@@ -372,15 +457,27 @@ public final class RelayLink implements AutoCloseable {
     }
 
     private void moveTo(final ProxySearch found, final long nowNs) {
+        isAtStoppingProxy = isConnected() && connection.isAskedToMove && isCurrent(found);
+        if (!isAtStoppingProxy) {
+            cancelSpareSearch();
+        }
         disconnect("the client has moved to another proxy");
         replaceConnection(new RelayConnection(found.socket(), heartbeats, delay, sleeper));
         delay.onConnected(found.greeting().roundTripNs(), nowNs);
         moveAttempts = 0;
         connectedNs = nowNs;
         greeting = found.greeting();
+        memberCounts = greeting.memberCounts();
         secret = found.secret();
         login.secrets().onAccepted(secret, LoginPlace.SEQUENCER);
-        choice.onConnected(found.index(), nowNs);
+        current = found.addresses().proxies().get(found.index());
+        known.onConnected(current);
+        updateOrder();
+        choice.onConnected(
+                found.addresses() == searchOrder
+                        ? found.index()
+                        : searchOrder.proxies().indexOf(current),
+                nowNs);
         stepTimeoutNs = STEP_TIMEOUT_FIRST_NS;
         failedSearch = null;
         problem = null;
@@ -418,7 +515,7 @@ public final class RelayLink implements AutoCloseable {
 
     /** Returns the number of gateway members of each partition, or null before the first connection. */
     public List<Integer> memberCounts() {
-        return greeting == null ? null : greeting.memberCounts();
+        return memberCounts;
     }
 
     /** Returns whether all proxies now have other partitions or members, so that only a new link can connect. Thread-safe. */
@@ -469,6 +566,15 @@ public final class RelayLink implements AutoCloseable {
         isClosed = true;
         disconnect("the client is closed");
         cancelSearch();
+        cancelSpareSearch();
+    }
+
+    private void cancelSpareSearch() {
+        isSpareDue = false;
+        if (spareSearch != null) {
+            spareSearch.cancel();
+            spareSearch = null;
+        }
     }
 
     private void cancelSearch() {

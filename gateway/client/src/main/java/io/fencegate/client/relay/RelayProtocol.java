@@ -54,6 +54,12 @@ public final class RelayProtocol {
     /** From a client that measures its link, to a proxy that replies to probes. The proxy sends it back. It has no body. */
     public static final byte ECHO = 8;
 
+    /**
+     * From the proxy of a cluster, at the start and after each change: the member counts as in the reply to {@link
+     * #COMMAND}, a space, and a {@link Topology}, in ASCII. The client replies without a body, to show that it follows.
+     */
+    public static final byte HOSTS = 9;
+
     public static final int OPEN_LENGTH = 3 * Integer.BYTES;
 
     /** The most streams that a client may have open. */

@@ -65,8 +65,9 @@ public final class RecordReplay implements AutoCloseable {
     private final SilenceTimer silence = new SilenceTimer();
 
     /** Null for a single gateway. */
-    private final LeaderFinder finder;
+    private LeaderFinder finder;
 
+    private GatewayPlace address;
     private short followingMode = ReplayModes.FOLLOWING_WITH_PROGRESS;
     private boolean asksForOffsets = true;
 
@@ -106,9 +107,12 @@ public final class RecordReplay implements AutoCloseable {
         backoff =
                 context.times().newBackoff(bound -> ThreadLocalRandom.current().nextLong(bound + 1));
         startRetry = context.times().newRetryTimer();
-        finder = context.gateway().members().isEmpty()
-                ? null
-                : new LeaderFinder(context.driver(), context.gateway(), context.clientId(), "", context.times());
+        useAddress(context.gateway());
+    }
+
+    private void useAddress(final GatewayPlace current) {
+        address = current;
+        finder = LeaderFinder.ifReplicated(context.driver(), address, context.clientId(), "", context.times());
     }
 
     /**
@@ -216,11 +220,12 @@ public final class RecordReplay implements AutoCloseable {
                     "The replay is closed: resource=" + range.resource() + ". Start a new one.");
         }
         final long nowNs = context.timer().nowNs();
+        followHosts(nowNs);
         if (session == null) {
             if (!backoff.mayTry(nowNs)) {
                 return 0;
             }
-            return finder == null ? connect(context.gateway(), nowNs) : findLeader(nowNs);
+            return finder == null ? connect(address, nowNs) : findLeader(nowNs);
         }
 
         int workCount = 0;
@@ -268,6 +273,22 @@ public final class RecordReplay implements AutoCloseable {
     /** Nothing may be delivered after an unusable message, because a record would be missing. */
     private boolean isActive() {
         return !isDone && fatalError == null && !session.isLost();
+    }
+
+    private void followHosts(final long nowNs) {
+        final GatewayPlace current = address.current();
+        if (current != address) {
+            if (session != null && !current.keepsSessionsOf(address)) {
+                lossReason = "replaced=hosts";
+                drop(nowNs);
+            }
+            CloseHelper.close(finder);
+            useAddress(current);
+            backoff.onSuccess();
+        }
+        if (finder == null && !isBegun) {
+            address.onMissed();
+        }
     }
 
     private int findLeader(final long nowNs) {

@@ -5,6 +5,7 @@ import io.aeron.CommonContext;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /**
  * The channel on which the sequencer responds to this client. Sequencer nodes resolve no client host name except
@@ -14,6 +15,9 @@ import java.util.concurrent.CompletableFuture;
  * <p>Used on the client's thread.
  */
 final class EgressChannel {
+    /** Any other response channel was chosen by the user, and is used as it is. */
+    private static final Pattern LOOPBACK = Pattern.compile("aeron:udp\\?endpoint=(localhost|127\\.0\\.0\\.1):0");
+
     private final String channel;
     private final String ingressEndpoints;
     private final String host;
@@ -44,6 +48,16 @@ final class EgressChannel {
             withAddress = found;
         }
         return withAddress.getNow(null);
+    }
+
+    static boolean isLoopback(final String channel) {
+        return LOOPBACK.matcher(channel).matches();
+    }
+
+    /** Returns the channel for other nodes. Those of a cluster that has grown cannot all reach a loopback address. */
+    EgressChannel forNodes(final String endpoints) {
+        return new EgressChannel(
+                isLoopback(channel) ? "aeron:udp?endpoint=" + ReplyRoute.ANY_HOST + ":0" : channel, endpoints);
     }
 
     /** Discards the address, so that the next {@link #poll()} resolves the host again. */

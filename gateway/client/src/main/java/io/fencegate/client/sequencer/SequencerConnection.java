@@ -1,13 +1,17 @@
 package io.fencegate.client.sequencer;
 
 import io.aeron.Aeron;
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
 import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
 import io.fencegate.client.link.ConductorIdleStrategy;
+import io.fencegate.client.link.HostSource;
 import io.fencegate.client.link.ResponseSignal;
+import io.fencegate.client.link.ServerList;
 import io.fencegate.client.login.LoginSupplier;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.LinkDelay;
@@ -48,18 +52,28 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     /** A step of the handshake may have to set up a stream in each direction before its request and response. */
     private static final int STEP_ROUND_TRIPS = 4;
 
+    /** The nodes of a resized cluster elect their leader within so many attempts. */
+    private static final int PROMPT_ATTEMPTS_AFTER_RESIZE = 5;
+
     /** What the handler receives for a probe's response. Every release takes it as a sign of life, and ignores it. */
     private static final DirectBuffer SIGN_OF_LIFE = encodeKeepAlive();
 
     private final Supplier<Aeron> aeron;
-    private final String ingressEndpoints;
-    private final EgressChannel egressChannel;
+    private final String configuredEndpoints;
     private final LoginSupplier logins;
     private final RepeatFilter repeats;
     private final Egress egress = new Egress();
     private final GrantWakeUp grants = new GrantWakeUp();
     private final RetryTimer connectTimer;
     private final Backoff backoff;
+    private HostSource hosts = HostSource.NONE;
+    private ServerList servers = ServerList.CONFIGURED;
+    private String ingressEndpoints;
+    private EgressChannel egressChannel;
+
+    /** The remaining attempts that are repeated without a longer timeout or pause. */
+    private int promptAttempts;
+
     private AeronCluster.AsyncConnect connecting;
     private AeronCluster.AsyncConnect.State connectStep;
     private AeronCluster cluster;
@@ -78,6 +92,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     private long probeNs;
 
     private boolean isAwaitingResponse;
+    private boolean isProbeUnanswered;
     private long epoch;
     private int egressStreamId = AeronCluster.Configuration.egressStreamId();
     private int egressSessionId;
@@ -123,6 +138,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
             final Backoff backoff,
             final EgressHandler adapter) {
         this.aeron = aeron;
+        this.configuredEndpoints = ingressEndpoints;
         this.ingressEndpoints = ingressEndpoints;
         this.egressChannel = new EgressChannel(egressChannel, ingressEndpoints);
         this.logins = logins;
@@ -143,6 +159,11 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         egressStreamId = IpcRoute.newEgressStreamId();
     }
 
+    /** Makes the connection follow the nodes when the cluster's hosts change. */
+    public void follow(final HostSource source) {
+        hosts = source;
+    }
+
     /** Makes connection attempts prefer a route, which the caller closes after this connection. */
     void prefer(final IpcRoute route) {
         ipc = route;
@@ -156,6 +177,9 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     /** Receives responses and sends keep-alives, or connects. Takes the monotonic clock, and returns the work count. */
     @Override
     public int poll(final long nowNs) {
+        if (hosts.current() != servers) {
+            moveTo(hosts.current());
+        }
         try {
             return cluster != null ? pollCluster(nowNs) : pollConnect(nowNs);
         } catch (final AeronException | IllegalStateException | IllegalArgumentException ex) {
@@ -167,6 +191,29 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
             }
             drop(nowNs);
             return 1;
+        }
+    }
+
+    /** A session outlives the replacement of a host, because Aeron learns of each new leader's address. */
+    private void moveTo(final ServerList current) {
+        final boolean isResized = current.resizes() != servers.resizes();
+        final String endpoints = current.sequencerOr(configuredEndpoints);
+        final boolean hasOtherNodes = !endpoints.equals(servers.sequencerOr(configuredEndpoints));
+        servers = current;
+        if (hasOtherNodes) {
+            ingressEndpoints = endpoints;
+            egressChannel = egressChannel.forNodes(endpoints);
+        }
+        // An attempt that has reached a node is redirected by it.
+        if (isResized || hasOtherNodes && cluster == null && !hasReachedNode) {
+            close();
+            backoff.onSuccess();
+            isConnectTimerRunning = false;
+        }
+        if (isResized) {
+            promptAttempts = PROMPT_ATTEMPTS_AFTER_RESIZE;
+            CloseHelper.close(ipc);
+            ipc = null;
         }
     }
 
@@ -189,6 +236,9 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
                 ipc.wake();
             }
         }
+        if (!cluster.ingressPublication().isConnected()) {
+            hosts.onMissed();
+        }
         return workCount + probeIfDue(nowNs) + repeats.poll();
     }
 
@@ -198,10 +248,14 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
             isAwaitingResponse = true;
             probeNs = nowNs;
         }
+        if (isProbeUnanswered && nowNs - probeNs > -KEEP_ALIVE_INTERVAL_NS / 2) {
+            hosts.onMissed();
+        }
         if (!isAwaitingResponse || nowNs - probeNs < 0 || !egress.tryProbe(cluster)) {
             return 0;
         }
         probeNs = nowNs + KEEP_ALIVE_INTERVAL_NS;
+        isProbeUnanswered = true;
         onOffered();
         return 1;
     }
@@ -215,6 +269,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     }
 
     private int pollConnect(final long nowNs) {
+        hosts.onMissed();
         if (connecting == null) {
             return backoff.mayTry(nowNs) ? startConnect(nowNs) : 0;
         }
@@ -231,8 +286,13 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         if (connecting.state() != step) {
             onStepEnded(step, nowNs);
         }
+        if (cluster != null && !isIpc && cluster.ingressPublication().isClosed()) {
+            renumber();
+            return 1;
+        }
         if (cluster != null) {
             connecting = null;
+            promptAttempts = 0;
             isSessionNew = true;
             if (!logins.acceptsServer()) {
                 throw new AuthenticationException("the sequencer's server signature is wrong or missing");
@@ -250,6 +310,17 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
             drop(nowNs);
         }
         return 0;
+    }
+
+    private void renumber() {
+        final String endpoint =
+                ChannelUri.parse(cluster.ingressPublication().channel()).get(CommonContext.ENDPOINT_PARAM_NAME);
+        final String corrected = NodeNumbers.with(ingressEndpoints, endpoint, cluster.leaderMemberId());
+        if (corrected.equals(ingressEndpoints)) {
+            throw new IllegalStateException("the publication to the sequencer is closed: endpoint=" + endpoint);
+        }
+        ingressEndpoints = corrected;
+        close();
     }
 
     /** After a redirect, the leader's publication may be connected already, which is no round trip. */
@@ -274,6 +345,11 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         final String responseChannel = live == null ? null : egressChannel.poll();
         if (responseChannel == null) {
             return 0;
+        }
+        if (promptAttempts > 0) {
+            promptAttempts--;
+            backoff.onSuccess();
+            isConnectTimerRunning = false;
         }
         if (isConnectTimerRunning) {
             connectTimer.again(nowNs);
@@ -307,9 +383,14 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     private void newEpoch() {
         epoch++;
         hasResponse = false;
-        isAwaitingResponse = false;
+        onSignOfLife();
         grants.detach();
         repeats.onNewEpoch();
+    }
+
+    private void onSignOfLife() {
+        isAwaitingResponse = false;
+        isProbeUnanswered = false;
     }
 
     /** Closes the session, which a later poll replaces after the backoff. Takes the monotonic clock. */
@@ -404,7 +485,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     private final class Egress extends LeaderProbe {
         @Override
         protected void onLeaderAlive() {
-            isAwaitingResponse = false;
+            onSignOfLife();
             repeats.onMessage(SIGN_OF_LIFE, 0, SIGN_OF_LIFE.capacity());
         }
 
@@ -422,7 +503,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
             }
             egressSessionId = header.sessionId();
             hasResponse = true;
-            isAwaitingResponse = false;
+            onSignOfLife();
             repeats.onMessage(buffer, offset, length);
         }
 

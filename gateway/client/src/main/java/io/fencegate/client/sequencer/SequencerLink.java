@@ -22,7 +22,6 @@ import io.fencegate.client.session.lease.SequencerTransport;
 import io.fencegate.core.login.LoginPlace;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /**
  * Connects a client's {@link LeaseEngine} to the sequencer over Aeron, and turns its failures into exceptions. It
@@ -34,10 +33,6 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
     /** For the message about a sequencer that never responds over UDP. */
     public static final String NAT_ADVICE = "Behind NAT, as in a container, they cannot: connect through a proxy with"
             + " fencegate+tls://HOST instead.";
-
-    /** Any other response channel was chosen by the user, and is used as it is. */
-    private static final Pattern LOOPBACK_EGRESS =
-            Pattern.compile("aeron:udp\\?endpoint=(localhost|127\\.0\\.0\\.1):0");
 
     private final CommandPublisher publisher = new CommandPublisher();
     private final LeaseEngine engine;
@@ -88,9 +83,10 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
                 backoff,
                 new EgressAdapter(engine.session()));
         cluster.measure(link.delay());
+        cluster.follow(link.hosts());
         this.connection = cluster;
         this.ipc = new IpcRoute(link, settings.ingressEndpoints());
-        if (LOOPBACK_EGRESS.matcher(settings.egressChannel()).matches()) {
+        if (EgressChannel.isLoopback(settings.egressChannel())) {
             cluster.prefer(ipc);
         }
     }
@@ -105,7 +101,11 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
 
     /** Returns the sequencer's nodes, or an empty string if the link knows only proxies. */
     public String directEndpoints() {
-        return relay == null ? settings.ingressEndpoints() : "";
+        return relay == null ? endpoints() : "";
+    }
+
+    private String endpoints() {
+        return link.hosts().current().sequencerOr(settings.ingressEndpoints());
     }
 
     /** Makes an unused link reach the sequencer through a proxy. */
@@ -237,9 +237,7 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
         return logins.refusal() == null || connection.isConnected()
                 ? null
                 : new LoginRefusedException(
-                        logins.refusal(),
-                        logins.name(),
-                        "unreachable=sequencer endpoints=" + settings.ingressEndpoints());
+                        logins.refusal(), logins.name(), "unreachable=sequencer endpoints=" + endpoints());
     }
 
     /** Returns why a command got no response, as far as that is known. */
@@ -250,7 +248,7 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
     /** Like {@link #unreachable(LeaseCommand)}, for a command that may not have been started. */
     public FencegateException unreachable(final CommandKind kind, final String resource, final boolean isTimedOut) {
         final boolean isConnected = connection.isConnected();
-        final String details = "unreachable=sequencer endpoints=" + settings.ingressEndpoints() + " connected="
+        final String details = "unreachable=sequencer endpoints=" + endpoints() + " connected="
                 + isConnected + " command=" + kind + " resource=" + resource + " callTimeoutMs="
                 + TimeUnit.NANOSECONDS.toMillis(settings.times().callTimeoutNs());
         if (Thread.currentThread().isInterrupted() && !isTimedOut) {

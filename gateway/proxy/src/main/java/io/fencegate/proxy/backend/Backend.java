@@ -1,5 +1,6 @@
 package io.fencegate.proxy.backend;
 
+import io.fencegate.client.relay.Topology;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.proxy.metrics.ProxyCounters;
 import java.util.Optional;
@@ -34,6 +35,16 @@ public interface Backend extends AutoCloseable {
     /** Returns the media driver if it runs in this process, and every response arrives on one of its sockets. */
     default Optional<LocalDriver> udpDriver() {
         return Optional.empty();
+    }
+
+    /** Returns the cluster's hosts. It is the same object until they or the gateways' members change. */
+    default Topology topology() {
+        return Topology.UNKNOWN;
+    }
+
+    /** Returns whether the backend finds its servers by itself when their hosts change. Thread-safe. */
+    default boolean followsCluster() {
+        return false;
     }
 
     /** Sets the gauges that describe the backend. */

@@ -110,6 +110,10 @@ public final class Call {
         return number != UNNUMBERED;
     }
 
+    long number() {
+        return number;
+    }
+
     Command command() {
         return command;
     }

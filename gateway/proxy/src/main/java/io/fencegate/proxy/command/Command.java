@@ -18,6 +18,7 @@ enum Command {
     HOLDER("FG.HOLDER", 1, 1, "name"),
     CANCEL("FG.CANCEL", 3, 5, "name ID id [SERIAL n]"),
     LAST_END("FG.LASTEND", 1, 1, "ticket"),
+    HOSTS("FG.HOSTS", 0, 0, ""),
     MULTIPLEX("FG.MULTIPLEX", 0, 0, ""),
     RELAY(RelayProtocol.COMMAND, 1, 1, "version"),
     HELLO("HELLO", 0, 6, "[2|3 [AUTH principal secret] [SETNAME name]]"),

@@ -1,6 +1,7 @@
 package io.fencegate.proxy.command;
 
 import io.fencegate.client.relay.RelayProtocol;
+import io.fencegate.client.relay.Topology;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.proxy.metrics.ProxyCounters;
@@ -92,6 +93,7 @@ public final class Commands {
             case LIST -> FencegateCommands.list(session, call, arguments);
             case HOLDER -> FencegateCommands.holder(session, call, arguments);
             case LAST_END -> FencegateCommands.lastEnd(session, call, arguments);
+            case HOSTS -> hosts(session, call);
             case MULTIPLEX -> call.reply(ReplyEncoder::ok);
             case RELAY -> relay(call, arguments);
             case HELLO -> logins.hello(session, call, arguments);
@@ -117,6 +119,35 @@ public final class Commands {
             }
             default -> throw new RefusedCommandException("ERR", "unknown command: " + SERVER);
         }
+    }
+
+    private void hosts(final Session session, final Call call) {
+        final Topology topology = backend.topology();
+        if (call.isMultiplexed()) {
+            session.topology = topology;
+            session.hostsCallNumber = call.number();
+        }
+        call.reply(out -> encode(topology, out));
+    }
+
+    /** Returns whether a multiplexed {@code FG.HOSTS} is due another reply. */
+    public boolean hasNewHosts(final Session session) {
+        return session.topology != null && session.topology != backend.topology();
+    }
+
+    public void encodeHosts(final Session session, final ReplyEncoder out) {
+        session.topology = backend.topology();
+        encode(session.topology, out.array(2).integer(session.hostsCallNumber));
+    }
+
+    private static void encode(final Topology topology, final ReplyEncoder out) {
+        if (topology == Topology.UNKNOWN) {
+            out.nil();
+            return;
+        }
+        out.array(3).text(topology.cluster()).integer(topology.version());
+        out.array(topology.proxies().size());
+        topology.proxies().forEach(out::text);
     }
 
     private static void relay(final Call call, final Arguments arguments) {

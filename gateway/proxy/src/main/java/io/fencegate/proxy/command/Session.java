@@ -1,5 +1,6 @@
 package io.fencegate.proxy.command;
 
+import io.fencegate.client.relay.Topology;
 import io.fencegate.proxy.backend.Caller;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -16,6 +17,12 @@ public final class Session {
     boolean isInTransaction;
     int loginFailures;
     byte[] clientName;
+
+    /** What the last multiplexed {@code FG.HOSTS} was sent, or null if there is none. */
+    Topology topology;
+
+    /** That call's number. */
+    long hostsCallNumber;
 
     private final Caller caller;
     private byte[] ticketBytes;

@@ -125,6 +125,9 @@ final class Connection {
     void doWork() {
         isScheduled = false;
         advance();
+        if (state == State.OPEN && owner.commands().hasNewHosts(session)) {
+            owner.commands().encodeHosts(session, owner.encoder().wrap(writer.buffer(), session.isResp3()));
+        }
         flush();
         if (state == State.DRAINING && !pipeline.awaitsServers() && writer.isEmpty()) {
             // A client that is still sending could lose its replies to a reset.
@@ -443,7 +446,7 @@ final class Connection {
         schedule();
     }
 
-    private void schedule() {
+    void schedule() {
         if (!isScheduled) {
             isScheduled = true;
             owner.schedule(this);

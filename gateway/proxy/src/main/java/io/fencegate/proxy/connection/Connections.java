@@ -92,6 +92,11 @@ public final class Connections {
         return scheduled.size();
     }
 
+    /** Gives all connections a turn, in which those that watch the hosts get the new list. */
+    public void onTopology() {
+        all.forEach(Connection::schedule);
+    }
+
     /** Stops listening, and closes each connection once its running calls have replied. */
     public void drain() {
         isDraining = true;

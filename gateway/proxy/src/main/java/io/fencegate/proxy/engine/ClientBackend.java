@@ -2,7 +2,9 @@ package io.fencegate.proxy.engine;
 
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.connection.address.HostTracker;
 import io.fencegate.client.login.Login;
+import io.fencegate.client.relay.Topology;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.codecs.wakeup.SequencerDirectory;
 import io.fencegate.proxy.backend.Backend;
@@ -40,19 +42,25 @@ public final class ClientBackend implements Backend {
     private final Servers servers;
     private final SharedSessions sharedSessions;
     private final ClientConfig config;
+    private final HostTracker hosts;
+    private Topology topology = Topology.UNKNOWN;
     private boolean isStarted;
     private boolean isClosed;
 
-    private ClientBackend(final ClientConfig config, final BackendLimits limits) {
+    private ClientBackend(final ClientConfig config, final BackendLimits limits, final boolean isOnHost) {
         this.config = config;
-        workers = new LoginWorkers(config);
+        hosts = FencegateClient.newHostTracker(config, HostTracker.PROXY_INTERVAL);
+        if (isOnHost) {
+            hosts.learnProxies();
+        }
+        workers = new LoginWorkers(config, hosts);
         final Login login = config.login().derivingKeysOn(this::deriveOwnKey);
         context = new BackendContext(limits, config.callTimeoutNs());
-        own = new Session(context, FencegateClient.connectLazily(config.withLogin(login)), login);
+        own = new Session(context, FencegateClient.connectLazily(config.withLogin(login), hosts), login);
         logins = new Logins(context, config, workers);
         monitor = new ServerMonitor(own.client);
-        servers = new Servers(config);
-        sharedSessions = new SharedSessions(config);
+        servers = new Servers(config, hosts);
+        sharedSessions = new SharedSessions(config, hosts);
     }
 
     /**
@@ -65,12 +73,22 @@ public final class ClientBackend implements Backend {
         return connect(config, BackendLimits.DEFAULT);
     }
 
+    /** Like {@link #connect(ClientConfig)}, for the proxy of a cluster's host. It reports the other hosts' proxies. */
+    public static Backend connectOnHost(final ClientConfig config) {
+        return connect(config, BackendLimits.DEFAULT, true);
+    }
+
     static ClientBackend connect(final ClientConfig config, final BackendLimits limits) {
+        return connect(config, limits, false);
+    }
+
+    private static ClientBackend connect(
+            final ClientConfig config, final BackendLimits limits, final boolean isOnHost) {
         if (config.ingressEndpoints() == null || config.gatewayChannel() == null) {
             throw new IllegalArgumentException("the proxy needs a sequencer and a gateway: "
                     + "set client.sequencer.endpoints and client.gateway.channel");
         }
-        final ClientBackend backend = new ClientBackend(config, limits);
+        final ClientBackend backend = new ClientBackend(config, limits, isOnHost);
         // The first duty cycle connects to the media drivers, which the event loop should not have to do.
         backend.runWhile(() -> config.login().principal().isNamed() && !backend.hasLoggedIn(), FIRST_LOGIN_TIMEOUT_NS);
         backend.isStarted = true;
@@ -105,8 +123,20 @@ public final class ClientBackend implements Backend {
 
     @Override
     public int doWork(final long nowNs) {
+        // The tracker publishes it last, so the poll of the servers below sees the members that belong to it.
+        topology = hosts.topology();
         monitor.poll(nowNs);
         return own.poll(nowNs) + logins.poll(nowNs) + sharedSessions.poll(nowNs) + servers.poll() + context.runTasks();
+    }
+
+    @Override
+    public Topology topology() {
+        return topology;
+    }
+
+    @Override
+    public boolean followsCluster() {
+        return hosts.isFollowing();
     }
 
     @Override
@@ -183,7 +213,7 @@ public final class ClientBackend implements Backend {
             List.copyOf(callers).forEach(ClientCaller::close);
             runWhile(() -> context.calls > 0, CLOSE_TIMEOUT_NS);
         } finally {
-            CloseHelper.closeAll(sharedSessions, servers, logins, own.client, workers);
+            CloseHelper.closeAll(sharedSessions, servers, logins, own.client, workers, hosts);
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }

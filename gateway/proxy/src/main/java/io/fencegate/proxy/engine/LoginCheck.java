@@ -3,6 +3,7 @@ package io.fencegate.proxy.engine;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.gateway.GatewayLink;
+import io.fencegate.client.link.HostSource;
 import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.client.session.lease.LeaseCommand;
 import java.util.List;
@@ -19,8 +20,8 @@ final class LoginCheck {
      *
      * @throws FencegateException if a server refuses, or none responds in time
      */
-    static FencegateClient connect(final ClientConfig config) {
-        final FencegateClient client = FencegateClient.connect(config);
+    static FencegateClient connect(final ClientConfig config, final HostSource hosts) {
+        final FencegateClient client = FencegateClient.connect(config, hosts);
         boolean isAdmitted = false;
         try {
             logIn(client, config);

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.gateway.SessionChannel;
+import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.login.LoginSupplier;
 import io.fencegate.client.relay.StreamKind;
 import io.fencegate.client.sequencer.EgressHandler;
@@ -61,10 +62,11 @@ final class LoginProbe implements EgressHandler, AutoCloseable {
         }
     }
 
-    LoginProbe(final Supplier<Aeron> driver, final ClientConfig config) {
+    LoginProbe(final AeronLink driver, final ClientConfig config) {
         this.driver = driver;
+        final String channel = driver.hosts().current().gatewayOr(config.gatewayChannel());
         final GatewayPlace gateway =
-                GatewayPlace.of(GatewayPlace.partitions(config.gatewayChannel()).get(0), config.login());
+                GatewayPlace.of(GatewayPlace.partitions(channel).get(0), config.login());
         members = gateway.members().isEmpty() ? List.of(gateway) : gateway.members();
         logins = new LoginSupplier(config.login(), LoginPlace.SEQUENCER);
         sequencer = new SequencerConnection(
@@ -76,6 +78,7 @@ final class LoginProbe implements EgressHandler, AutoCloseable {
                 config.times().newBackoff(bound -> 0),
                 this);
         sequencer.useOwnEgressStream();
+        sequencer.follow(driver.hosts());
     }
 
     /** Returns whether the probe has ended. */

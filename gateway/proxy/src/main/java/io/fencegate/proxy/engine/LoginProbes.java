@@ -4,6 +4,7 @@ import io.aeron.exceptions.AeronException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.link.HostSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,8 @@ final class LoginProbes implements AutoCloseable {
     /** One of the two callbacks runs, on the probes' thread. */
     record Job(ClientConfig config, Runnable onAccepted, Runnable onFailed) {}
 
-    LoginProbes(final ClientConfig config) {
-        link = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs(), thread);
+    LoginProbes(final ClientConfig config, final HostSource hosts) {
+        link = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs(), thread).follow(hosts);
     }
 
     void add(final Job job) {

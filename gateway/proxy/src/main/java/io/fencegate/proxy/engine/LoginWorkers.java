@@ -3,6 +3,7 @@ package io.fencegate.proxy.engine;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.link.HostSource;
 import io.fencegate.proxy.backend.Failure;
 import java.util.List;
 import java.util.Queue;
@@ -29,6 +30,7 @@ final class LoginWorkers implements AutoCloseable {
     private final Queue<Outcome> outcomes = new ConcurrentLinkedQueue<>();
     private final ExecutorService probing = Executors.newSingleThreadExecutor(Worker::new);
     private final LoginProbes probes;
+    private final HostSource hosts;
     private volatile boolean isClosed;
 
     /**
@@ -48,8 +50,9 @@ final class LoginWorkers implements AutoCloseable {
         }
     }
 
-    LoginWorkers(final ClientConfig config) {
-        probes = new LoginProbes(config);
+    LoginWorkers(final ClientConfig config, final HostSource hosts) {
+        this.hosts = hosts;
+        probes = new LoginProbes(config, hosts);
     }
 
     /**
@@ -88,10 +91,9 @@ final class LoginWorkers implements AutoCloseable {
         });
     }
 
-    private static Outcome runCheck(
-            final ClientConfig config, final boolean isFirst, final Consumer<Outcome> receiver) {
+    private Outcome runCheck(final ClientConfig config, final boolean isFirst, final Consumer<Outcome> receiver) {
         try {
-            final FencegateClient client = LoginCheck.connect(config);
+            final FencegateClient client = LoginCheck.connect(config, hosts);
             if (!isFirst) {
                 client.close();
             }

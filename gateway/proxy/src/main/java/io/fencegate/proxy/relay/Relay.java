@@ -4,14 +4,17 @@ import io.fencegate.client.relay.FrameQueue;
 import io.fencegate.client.relay.FramingException;
 import io.fencegate.client.relay.RelayProtocol;
 import io.fencegate.client.relay.StreamKind;
+import io.fencegate.client.relay.Topology;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.WireTemplates;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.proxy.backend.Upstreams;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The streams of one Java client, between its input and its output. It uses no socket and no clock. */
 final class Relay {
@@ -42,6 +45,12 @@ final class Relay {
 
     private boolean isLoginOutdated;
 
+    /** The member counts when the client connected. One of an earlier release keeps them. */
+    private final List<Integer> firstCounts;
+
+    private Topology announced = Topology.UNKNOWN;
+    private boolean followsHosts;
+
     /** What the client's last probe has asked for, or 0 before the first. */
     private int silenceMs;
 
@@ -53,6 +62,7 @@ final class Relay {
     Relay(final Upstreams servers, final Runnable onReady) {
         this.servers = servers;
         this.onReady = onReady;
+        firstCounts = servers.memberCounts();
     }
 
     /** Handles the complete frames of the input. Returns to how many a server is likely to respond soon. */
@@ -104,6 +114,10 @@ final class Relay {
                 output.add(RelayProtocol.ECHO, 0, 0);
                 return false;
             }
+            case RelayProtocol.HOSTS -> {
+                followsHosts = true;
+                return false;
+            }
             default -> throw new FramingException("type=" + input.type());
         }
         return true;
@@ -117,7 +131,8 @@ final class Relay {
         if (existing != null
                 || !isIndex(kind, KINDS.length)
                 || !isIndex(partition, counts.size())
-                || !isIndex(member, counts.get(partition))) {
+                || member < 0
+                || member >= counts.get(partition) && announced == Topology.UNKNOWN) {
             throw new FramingException("cannot open stream=" + input.streamId() + " kind=" + kind + " partition="
                     + partition + " member=" + member);
         }
@@ -127,7 +142,10 @@ final class Relay {
         final long alike =
                 streams.stream().filter(stream -> stream.target.equals(target)).count();
         final int alikeMax = target.kind() == StreamKind.SEQUENCER ? 1 : STREAMS_PER_GATEWAY_MAX;
-        if (streams.size() < RelayProtocol.STREAMS_MAX && alike < alikeMax) {
+        if (member >= counts.get(partition)) {
+            // The request has crossed the report of a smaller cluster.
+            RelayedStream.addClose(output, input.streamId(), null, "replaced=hosts");
+        } else if (streams.size() < RelayProtocol.STREAMS_MAX && alike < alikeMax) {
             streams.add(new RelayedStream(input.streamId(), output, servers, target, onReady));
         } else {
             RelayedStream.addClose(
@@ -207,6 +225,22 @@ final class Relay {
             announcedDelayMs = loadDelayMs;
             output.addInt(RelayProtocol.HEARTBEAT, 0, loadDelayMs);
         }
+    }
+
+    /** Reports a new topology. Returns false if the client is too old to reach the members that there are now. */
+    boolean announce(final Topology topology) {
+        if (topology == announced) {
+            return true;
+        }
+        announced = topology;
+        final byte[] body = (formatCounts(servers) + " " + topology.format()).getBytes(StandardCharsets.US_ASCII);
+        final int offset = output.add(RelayProtocol.HOSTS, 0, body.length);
+        output.buffer().putBytes(offset, body);
+        return followsHosts || servers.memberCounts().equals(firstCounts);
+    }
+
+    static String formatCounts(final Upstreams servers) {
+        return servers.memberCounts().stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     /** A client that does not needs the proxy's heartbeats. */

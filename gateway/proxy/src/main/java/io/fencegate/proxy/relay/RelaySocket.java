@@ -135,7 +135,7 @@ final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelF
             owner.onActivity(this, nowNs);
             owner.schedule(this);
         }
-        if (relay.isLoginOutdated()) {
+        if (relay.isLoginOutdated() || !relay.announce(owner.topology())) {
             close();
         } else if (!isClosed && nowNs - silenceEndNs() >= 0) {
             owner.report(ProxyCounter.CONNECTIONS_TIMED_OUT, this, "a Java client was silent");

@@ -1,6 +1,7 @@
 package io.fencegate.proxy.relay;
 
 import io.fencegate.client.relay.RelayProtocol;
+import io.fencegate.client.relay.Topology;
 import io.fencegate.client.session.PatientClock;
 import io.fencegate.client.session.WakeupScheduler;
 import io.fencegate.proxy.backend.Upstreams;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.collections.ArrayListUtil;
 import org.agrona.concurrent.NanoClock;
@@ -62,6 +62,7 @@ public final class Relays {
     /** Has the time of all sockets, so that a pause of the proxy is not taken for its clients' silence. */
     private final PatientClock time;
 
+    private Topology topology = Topology.UNKNOWN;
     private long sweepDueNs;
     private long memory;
     private int waitingCount;
@@ -100,14 +101,23 @@ public final class Relays {
         all.add(socket);
         schedule(socket);
         counters.set(ProxyCounter.JAVA_CLIENTS, all.size());
-        final String counts =
-                servers.memberCounts().stream().map(String::valueOf).collect(Collectors.joining(","));
+        final String counts = Relay.formatCounts(servers);
         reply(channel, "+OK " + counts + " " + instanceId + (isReady ? "" : " " + RelayProtocol.UNREADY));
     }
 
     /** Sets whether clients that have a working proxy may move to this one. */
     public void setReady(final boolean value) {
         isReady = value;
+    }
+
+    /** Reports the cluster's hosts to all clients, now and as they connect. */
+    public void onTopology(final Topology current) {
+        topology = current;
+        all.forEach(this::schedule);
+    }
+
+    Topology topology() {
+        return topology;
     }
 
     private static ChannelFuture reply(final Channel channel, final String line) {

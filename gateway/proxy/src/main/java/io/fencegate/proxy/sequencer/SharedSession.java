@@ -1,7 +1,7 @@
 package io.fencegate.proxy.sequencer;
 
-import io.aeron.Aeron;
 import io.fencegate.client.ClientConfig;
+import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginSupplier;
 import io.fencegate.client.sequencer.EgressHandler;
@@ -13,7 +13,6 @@ import io.fencegate.core.login.LoginPlace;
 import io.fencegate.core.login.LoginRefusal;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 /**
@@ -44,7 +43,7 @@ final class SharedSession implements EgressHandler, AutoCloseable {
     private boolean hasConnectedStreams;
     private boolean isClosed;
 
-    SharedSession(final Supplier<Aeron> driver, final ClientConfig config, final Login login, final Backlog backlog) {
+    SharedSession(final AeronLink driver, final ClientConfig config, final Login login, final Backlog backlog) {
         final CallTimes times = config.times();
         this.login = login;
         multiplexer = new Multiplexer(this::offer, backlog);
@@ -59,6 +58,7 @@ final class SharedSession implements EgressHandler, AutoCloseable {
                 times.newBackoff(bound -> ThreadLocalRandom.current().nextLong(bound + 1)),
                 this);
         connection.useOwnEgressStream();
+        connection.follow(driver.hosts());
     }
 
     /** Runs a duty cycle, which may close the session. Takes the monotonic clock, and returns the work count. */

@@ -3,6 +3,7 @@ package io.fencegate.proxy.sequencer;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.link.HostSource;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.relay.StreamKind;
 import io.fencegate.proxy.backend.Upstream;
@@ -27,9 +28,9 @@ public final class SharedSessions implements AutoCloseable {
     private boolean expectsMessages;
 
     /** Connects to the media driver only when the first stream needs it. */
-    public SharedSessions(final ClientConfig config) {
+    public SharedSessions(final ClientConfig config, final HostSource hosts) {
         this.config = config;
-        link = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs(), thread);
+        link = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs(), thread).follow(hosts);
     }
 
     /** Returns the servers of a client: the session of its login, and the given gateways. */

@@ -129,6 +129,12 @@ final class GatewayTrunk implements AutoCloseable {
         lostNs = nowNs;
     }
 
+    /** Ends all streams, because another server now has the trunk's member number. Their clients open new ones. */
+    void abandon() {
+        List.copyOf(streams).forEach(stream -> stream.end("replaced=hosts"));
+        close();
+    }
+
     private void onFrame(final DirectBuffer buffer, final int offset, final int length, final Header header) {
         final TrunkUpstream stream = byId.get(TrunkProtocol.streamId(header.reservedValue()));
         // Without a stream, the frame has crossed the proxy's close.

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.ClientConfig;
+import io.fencegate.client.link.HostSource;
 import io.fencegate.client.login.Login;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
@@ -147,7 +148,7 @@ class SecuredBackendTest {
         final ClientConfig config =
                 probed.clientConfig().withLogin(Login.of("alice", secret).requiringServerSignature());
         final List<Boolean> results = new ArrayList<>();
-        try (LoginProbes probes = new LoginProbes(config)) {
+        try (LoginProbes probes = new LoginProbes(config, HostSource.NONE)) {
             probes.add(new LoginProbes.Job(config, () -> results.add(true), () -> results.add(false)));
             probes.runAll();
         }

@@ -17,7 +17,7 @@ public final class FakeUpstreams implements Upstreams {
 
     final List<Fake> opened = new CopyOnWriteArrayList<>();
 
-    private final List<Integer> memberCounts;
+    List<Integer> memberCounts;
 
     /** Two partitions, with one and three members. */
     public FakeUpstreams() {

@@ -7,12 +7,14 @@ import static io.fencegate.client.relay.RelayProtocol.CREDIT;
 import static io.fencegate.client.relay.RelayProtocol.MESSAGE;
 import static io.fencegate.client.relay.RelayProtocol.OPEN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.relay.FrameQueue;
 import io.fencegate.client.relay.FramingException;
 import io.fencegate.client.relay.RelayProtocol;
+import io.fencegate.client.relay.Topology;
 import io.fencegate.proxy.relay.FakeUpstreams.Fake;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -143,6 +145,25 @@ class RelayTest {
     void onlyTheProxysServersCanBeOpened(final int kind, final int partition, final int member) {
         assertThrows(FramingException.class, () -> addOpen(1, kind, partition, member));
         assertEquals(List.of(), servers.opened);
+    }
+
+    @Test
+    void aResizeEndsOnlyTheClientThatDoesNotFollowTheHosts() throws Exception {
+        final Relay earlierRelease = new Relay(servers, () -> {});
+        final Topology replaced = new Topology("c1", 1, List.of("a:7379"));
+        assertTrue(relay.announce(replaced) && earlierRelease.announce(replaced));
+        assertEquals(List.of(new Frame(RelayProtocol.HOSTS, 0, "1,3 c1 1 a:7379".length())), takeOutput());
+        relay.input.add(RelayProtocol.HOSTS, 0, 0);
+        relay.onInput();
+
+        servers.memberCounts = List.of(1, 1);
+        final Topology resized = new Topology("c1", 2, List.of());
+        assertFalse(earlierRelease.announce(resized));
+        assertTrue(relay.announce(resized));
+        addOpen(1, 1, 1, 2);
+        assertEquals(
+                List.of(RelayProtocol.HOSTS, RelayProtocol.CLOSE),
+                takeOutput().stream().map(Frame::type).toList());
     }
 
     /** Valid frames in random order, with some bytes changed, and cut into random pieces. */

@@ -3,6 +3,7 @@ package io.fencegate.proxy.sequencer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.fencegate.client.link.HostSource;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.relay.StreamKind;
 import io.fencegate.core.login.CredentialBook;
@@ -32,7 +33,7 @@ class SharedSessionsTest {
     private static volatile boolean requiresLogins = true;
     private static SecuredServers servers;
 
-    private final SharedSessions sessions = new SharedSessions(servers.clientConfig());
+    private final SharedSessions sessions = new SharedSessions(servers.clientConfig(), HostSource.NONE);
 
     @BeforeAll
     static void start(@TempDir final Path directory) throws IOException {

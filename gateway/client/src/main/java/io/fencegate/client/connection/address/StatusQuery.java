@@ -52,7 +52,8 @@ public final class StatusQuery {
                 : String.valueOf(cause.getMessage());
     }
 
-    private static StatusReport read(final HostPort server, final long deadlineNs) {
+    /** Blocks. */
+    static StatusReport read(final HostPort server, final long deadlineNs) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(server.host(), server.port()), remainingMs(deadlineNs));
             final ByteArrayOutputStream text = new ByteArrayOutputStream();

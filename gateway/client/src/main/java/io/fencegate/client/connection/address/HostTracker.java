@@ -1,0 +1,232 @@
+package io.fencegate.client.connection.address;
+
+import io.fencegate.client.link.HostSource;
+import io.fencegate.client.link.ServerList;
+import io.fencegate.client.relay.Topology;
+import io.fencegate.client.unload.Delays;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Follows a cluster's host list through replacements and resizes, by reading the hosts' status ports. It starts when a
+ * server is first needed. It then asks one host now and then, and several times a second while a server is missed.
+ *
+ * <p>Thread-safe. The timer and the queries run on other threads, so no method waits for a host or a name server.
+ */
+public final class HostTracker implements HostSource, AutoCloseable {
+    /** The mean pause between two queries of a client that has its servers. */
+    public static final Duration CLIENT_INTERVAL = Duration.ofSeconds(30);
+
+    /** The same for a proxy, which has to pass a change on to its clients. */
+    public static final Duration PROXY_INTERVAL = Duration.ofSeconds(2);
+
+    private static final long QUERY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long HURRIED_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** For a resize in progress, and for an outage that lasts longer than any resize. */
+    private static final long WATCHFUL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final int HURRIED_ROUNDS_MAX = 60;
+
+    /** Servers that report no cluster are asked less often. They may be upgraded. */
+    private static final int NO_CLUSTER_FACTOR = 5;
+
+    private static final long SILENCE_MAX_NS = TimeUnit.MINUTES.toNanos(2);
+
+    private final Set<HostPort> asked = new HashSet<>();
+
+    /** Keeps lists in order. Unlike the tracker's own lock, it is held while a media driver starts. */
+    private final Object publishing = new Object();
+
+    private final String sequencer;
+    private final String gateway;
+    private final long intervalNs;
+    private final SpareDriver spareDriver;
+    private volatile ServerList current = ServerList.CONFIGURED;
+    private volatile Topology topology = Topology.UNKNOWN;
+    private volatile boolean isMissed;
+    private volatile long heardNs;
+    private KnownHosts hosts;
+    private Future<?> timer;
+    private int hurriedRounds;
+    private int unansweredRounds;
+    private int turn = ThreadLocalRandom.current().nextInt();
+    private boolean learnsProxies;
+    private boolean isClosed;
+
+    /** A media driver for an IPC client whose gateway now needs UDP. The gateway's own may stop with its host. */
+    public interface SpareDriver extends AutoCloseable {
+        /** Starts the driver if it does not run, and returns its directory, or null if it cannot start. */
+        String launch();
+
+        @Override
+        void close();
+    }
+
+    /** Takes the configured servers, of which either may be null. The tracker closes the driver. */
+    public HostTracker(
+            final String sequencer, final String gateway, final Duration interval, final SpareDriver spareDriver) {
+        this.sequencer = sequencer;
+        this.gateway = gateway;
+        this.intervalNs = interval.toNanos();
+        this.spareDriver = spareDriver;
+    }
+
+    /** Makes the tracker ask every host for its proxy. */
+    public synchronized void learnProxies() {
+        learnsProxies = true;
+    }
+
+    @Override
+    public ServerList current() {
+        return current;
+    }
+
+    /** Returns the same object until it changes. It has proxies only after {@link #learnProxies()}. */
+    public Topology topology() {
+        return topology;
+    }
+
+    /** Returns whether a cluster has reported lately, so that the addresses need no other source. */
+    public boolean isFollowing() {
+        return topology != Topology.UNKNOWN && System.nanoTime() - heardNs < SILENCE_MAX_NS;
+    }
+
+    @Override
+    public void onMissed() {
+        if (!isMissed) {
+            isMissed = true;
+            hurry();
+        }
+    }
+
+    private synchronized void hurry() {
+        if (hurriedRounds == 0) {
+            hurriedRounds = 1;
+            schedule(timer == null ? 0 : HURRIED_INTERVAL_NS);
+        }
+    }
+
+    private void schedule(final long meanNs) {
+        if (timer != null) {
+            timer.cancel(false);
+        }
+        if (!isClosed) {
+            timer = Delays.schedule(meanNs / 2 + ThreadLocalRandom.current().nextLong(meanNs + 1), this::runRound);
+        }
+    }
+
+    private synchronized void runRound() {
+        if (isClosed) {
+            return;
+        }
+        if (hosts == null) {
+            // An address that only Aeron can parse throws here, which leaves the client with its settings.
+            hosts = new KnownHosts(sequencer, gateway);
+        }
+        final boolean hasRecovered = hurriedRounds > 0 && !isMissed;
+        hurriedRounds = isMissed ? Math.min(hurriedRounds + 1, HURRIED_ROUNDS_MAX) : 0;
+        isMissed = false;
+        schedule(pauseNs());
+        if (!hasRecovered || learnsProxies) {
+            targets().forEach(this::ask);
+            unansweredRounds = Math.min(unansweredRounds + 1, 2);
+        }
+    }
+
+    private long pauseNs() {
+        if (hurriedRounds > 0) {
+            return hurriedRounds < HURRIED_ROUNDS_MAX ? HURRIED_INTERVAL_NS : WATCHFUL_INTERVAL_NS;
+        }
+        if (hosts.isResizing()) {
+            return Math.min(intervalNs, WATCHFUL_INTERVAL_NS);
+        }
+        return topology == Topology.UNKNOWN ? NO_CLUSTER_FACTOR * intervalNs : intervalNs;
+    }
+
+    /** One host in turn; all if the last did not have the list; and then also those that may have left long ago. */
+    private Set<HostPort> targets() {
+        final List<HostPort> listed = hosts.listed();
+        final Set<HostPort> targets = new LinkedHashSet<>();
+        if (listed.isEmpty() || unansweredRounds > 1) {
+            targets.addAll(hosts.configured());
+        }
+        turn++;
+        for (int index = 0; index < listed.size(); index++) {
+            if (unansweredRounds > 0
+                    || index == Math.floorMod(turn, listed.size())
+                    || learnsProxies && !hosts.hasReported(listed.get(index))) {
+                targets.add(listed.get(index));
+            }
+        }
+        return targets;
+    }
+
+    /** A host whose name server hangs takes one thread, however long that lasts. */
+    private void ask(final HostPort host) {
+        if (!asked.contains(host)) {
+            final Thread thread = new Thread(() -> query(host), "fencegate-status");
+            thread.setDaemon(true);
+            thread.start();
+            asked.add(host);
+        }
+    }
+
+    private void query(final HostPort host) {
+        try {
+            final StatusReport report = StatusQuery.read(host, System.nanoTime() + QUERY_TIMEOUT_NS);
+            synchronized (publishing) {
+                publish(onReport(host, report));
+            }
+        } catch (final UncheckedIOException | IllegalArgumentException unusable) {
+            // The host is down, or is no Fencegate server. The next round asks the others.
+        } finally {
+            synchronized (this) {
+                asked.remove(host);
+            }
+        }
+    }
+
+    /** Returns whether the client needs the spare driver. */
+    private synchronized boolean onReport(final HostPort host, final StatusReport report) {
+        if (hosts.onReport(host, report)) {
+            unansweredRounds = 0;
+            heardNs = System.nanoTime();
+        }
+        if (learnsProxies && hosts.topology().version() > topology.version()) {
+            hosts.listed().stream().filter(other -> !hosts.hasReported(other)).forEach(this::ask);
+        }
+        return hosts.hasLeftIpc();
+    }
+
+    private void publish(final boolean needsDriver) {
+        final String directory = needsDriver ? spareDriver.launch() : null;
+        synchronized (this) {
+            final ServerList known = hosts.servers();
+            final ServerList list = new ServerList(known.sequencer(), known.gateway(), directory, known.resizes());
+            final Topology all = hosts.topology();
+            final Topology shown = learnsProxies ? all : all.withProxies(List.of());
+            current = list.equals(current) ? current : list;
+            topology = shown.equals(topology) ? topology : shown;
+        }
+    }
+
+    /** Call it after the clients that use the tracker are closed. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            isClosed = true;
+            if (timer != null) {
+                timer.cancel(false);
+            }
+        }
+        spareDriver.close();
+    }
+}
