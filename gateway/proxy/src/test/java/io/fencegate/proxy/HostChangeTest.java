@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 class HostChangeTest {
     private static final String PATIENT = "&timeout=60s&ttl=1h";
+    private static final int RESIZED = 1 << 20;
 
     private final List<AutoCloseable> started = new ArrayList<>();
     private EmbeddedFencegate servers;
@@ -67,7 +68,7 @@ class HostChangeTest {
         Await.until(() -> followed.get() == 2);
 
         servers.stopGatewayLeader();
-        status.report(1, status.address(), udpGateways());
+        status.report(RESIZED, status.address(), udpGateways());
 
         locks.forEach(held -> assertEquals(1, held.write(new byte[1]).offset()));
         Await.until(() -> followed.get() == 4);
@@ -87,7 +88,7 @@ class HostChangeTest {
         Await.until(hosts::isFollowing);
         assertNull(client.gatewayLink("local").address().endpoint());
 
-        status.report(1, status.address(), udpGateways());
+        status.report(RESIZED, status.address(), udpGateways());
         Await.until(() -> hosts.current().resizes() == 1);
         client.poll();
 
@@ -147,7 +148,7 @@ class HostChangeTest {
         Await.until(hosts::isFollowing);
 
         old.close();
-        planned.report(1, planned.address(), "");
+        planned.report(RESIZED, planned.address(), "");
 
         Await.until(() -> {
             hosts.onMissed();

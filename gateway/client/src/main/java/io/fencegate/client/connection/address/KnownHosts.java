@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * {@code fencegate server} report a cluster. Not thread-safe.
  */
 final class KnownHosts {
+    /** The low bits of a version count the replacements, and the others the resizes. */
+    private static final int REPLACEMENT_BITS = 20;
+
     private static final Pattern ANY_HOST = Pattern.compile("0\\.0\\.0\\.0|\\[::0?]");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|\\[::1]");
 
@@ -135,7 +138,8 @@ final class KnownHosts {
                 ? follow(partitions, isFirst, newVersion == 0)
                 : servers.gateway();
 
-        final int resizes = servers.resizes() + (isFirst || isReplacement(newNodes) ? 0 : 1);
+        final int resizes =
+                servers.resizes() + (isFirst || newVersion >> REPLACEMENT_BITS == version >> REPLACEMENT_BITS ? 0 : 1);
         servers = new ServerList(keepsOwn ? null : endpoints, gateway, null, resizes);
         version = newVersion;
         nodes = newNodes;
@@ -145,15 +149,6 @@ final class KnownHosts {
     /** Until a cluster is changed, a client that has all its hosts under other names keeps those. */
     private static boolean areAliases(final List<HostPort> own, final List<HostPort> listed) {
         return own.size() >= listed.size() && !listed.containsAll(own);
-    }
-
-    private boolean isReplacement(final List<HostPort> newNodes) {
-        return nodes.size() > 1
-                && newNodes.size() == nodes.size()
-                && IntStream.range(0, nodes.size())
-                                .filter(node -> !nodes.get(node).equals(newNodes.get(node)))
-                                .count()
-                        <= 1;
     }
 
     /** Returns the channel of all partitions, or null if that is the configured one. */

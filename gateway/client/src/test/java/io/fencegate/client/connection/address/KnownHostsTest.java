@@ -39,11 +39,11 @@ class KnownHostsTest {
         report("a", "c1", 0, "a,b,c");
         report("a", "c1", 1, "a,d,c");
         assertEquals(new ServerList("0=a:13110,1=d:13110,2=c:13110", channel("a,d,c"), null, 0), hosts.servers());
-        report("d", "c1", 2, "d");
+        report("d", "c1", 1 << 20, "d");
         assertEquals(new ServerList("0=d:13110", channel("d"), null, 1), hosts.servers());
-        report("e", "c1", 3, "e");
+        report("e", "c1", 2 << 20, "e");
         assertEquals(new ServerList("0=e:13110", channel("e"), null, 2), hosts.servers());
-        report("a", "c1", 4, "a,b,c");
+        report("a", "c1", 3 << 20, "a,b,c");
         assertEquals(new ServerList(null, null, null, 3), hosts.servers());
     }
 
@@ -94,7 +94,7 @@ class KnownHostsTest {
         hosts = new KnownHosts("0=a:13110", "aeron:ipc");
         report("a", "c1", 7, "a");
         assertFalse(hosts.hasLeftIpc());
-        report("a", "c1", 8, "a,b,c");
+        report("a", "c1", 1 << 20, "a,b,c");
         assertTrue(hosts.hasLeftIpc());
         assertEquals(channel("a,b,c"), hosts.servers().gateway());
     }
