@@ -105,6 +105,31 @@ class ServerTest {
     }
 
     @Test
+    void aNormalStartLogsOnlyProgress() throws Exception {
+        // The first start, before the cluster is created.
+        final List<Spawned> hosts =
+                new ArrayList<>(List.of(start("server", 0), start("server", 1), start("server", 2)));
+        hosts.get(0).awaitErr("run fencegate server create");
+        assertEquals(0, run("server create --node 0 --dir " + dataOf(0)).exitCode());
+        awaitReady(hosts);
+        append("first", 0);
+
+        // A restart, and the start of an emptied host.
+        for (final int host : new int[] {1, 0}) {
+            awaitStatus(0, "HEALTHY");
+            hosts.get(host).close();
+            if (host == 0) {
+                IoUtil.delete(dataOf(host).toFile(), false);
+            }
+            awaitReady(List.of(start("server", host)));
+        }
+
+        for (final Spawned process : processes) {
+            assertFalse(process.err().matches("(?s).*( ERROR |--floor|recovery\\.md|lost).*"), process.err());
+        }
+    }
+
+    @Test
     void itReplacesSeparateUnitsHostByHost() throws Exception {
         final List<Spawned> units = new ArrayList<>();
         for (int host = 0; host < HOSTS; host++) {

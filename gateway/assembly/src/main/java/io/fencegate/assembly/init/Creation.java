@@ -6,6 +6,7 @@ import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.registry.Site;
+import io.fencegate.cluster.LateAdvice;
 import io.fencegate.cluster.membership.DirectoryState;
 import io.fencegate.cluster.membership.Membership;
 import io.fencegate.journal.disk.JournalDirectory;
@@ -23,10 +24,16 @@ import java.util.OptionalInt;
  */
 public final class Creation {
     private static final String NAME = "create.requested";
+    private static final String NO_LOG =
+            "has a gateway's data but no sequencer log, which it copies from the other hosts";
+    private static final String REBUILD_ADVICE =
+            ". Start them. If a majority has lost theirs, see \"Restore a cluster\" in"
+                    + " docs/operate/recovery.md, and run fencegate server restore";
 
     private final Configuration configuration;
     private final Path directory;
     private final int node;
+    private final LateAdvice wait = new LateAdvice();
 
     /** Refers to the request in a host's data directory, without reading it. Only that of host 0 counts. */
     public Creation(final Configuration configuration, final Path directory, final int node) {
@@ -48,7 +55,7 @@ public final class Creation {
                     "this host already belongs to a cluster: dir=" + directory + "; a cluster is created only once");
         }
         if (lacksGrantDelay()) {
-            throw new CommandException(ExitCode.REFUSED, "this host " + rebuildAdvice());
+            throw new CommandException(ExitCode.REFUSED, "this host " + NO_LOG + REBUILD_ADVICE);
         }
         try {
             new JournalDirectory(directory).make();
@@ -68,13 +75,15 @@ public final class Creation {
     /** Returns why no new sequencer may form now, as the end of a sentence about the node, or an empty string. */
     public String obstacle() {
         if (lacksGrantDelay()) {
-            return rebuildAdvice();
+            return wait.appendTo(NO_LOG, REBUILD_ADVICE);
         }
         return node != 0 || isRequested()
                 ? ""
-                : "has no log, and has found no cluster to join. If this cluster is new, run fencegate server create"
-                        + " on this host, with the same options. Otherwise start the other hosts, and check that the"
-                        + " volumes are mounted. If a majority has lost its data, see \"Restore a cluster\" in docs/operate/recovery.md";
+                : wait.appendTo(
+                        "has no log yet, and is looking for the other hosts. If this cluster is new, run fencegate server"
+                                + " create on this host, with the same options",
+                        ". Otherwise start the other hosts, and check that the volumes are mounted. If a majority has"
+                                + " lost its data, see \"Restore a cluster\" in docs/operate/recovery.md");
     }
 
     /** Returns whether the host is to create the journal of a gateway that is known to be new. */
@@ -108,11 +117,5 @@ public final class Creation {
 
     private Site site() {
         return new Site(configuration, directory, OptionalInt.of(node));
-    }
-
-    private static String rebuildAdvice() {
-        return "has a gateway's data but no sequencer log. Start the other hosts, from which it copies the log. If a"
-                + " majority has lost theirs, see \"Restore a cluster\" in docs/operate/recovery.md: a new sequencer needs"
-                + " sequencer.grant.delay";
     }
 }

@@ -1,5 +1,6 @@
 package io.fencegate.replica.transfer;
 
+import io.fencegate.cluster.LateAdvice;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.Journal;
@@ -46,6 +47,8 @@ public final class JournalSeeding implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(JournalSeeding.class);
     private static final String ADVICE = "; start the other members. If none has a good journal, see \"Recover from the"
             + " loss of a majority\" in docs/operate/recovery.md";
+    private static final String NEW_ADVICE = "; see the log of member 0. It creates the journal after fencegate server"
+            + " create or fencegate init, or with --floor";
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_AFTER_FAILURE_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -55,6 +58,7 @@ public final class JournalSeeding implements AutoCloseable {
     private final Start start;
     private final Consumer<String> progress;
     private final PeerDamage peerDamage;
+    private final LateAdvice wait = new LateAdvice();
     private volatile JournalReceiver receiver;
     private volatile boolean isClosed;
     private String reported = "";
@@ -168,17 +172,16 @@ public final class JournalSeeding implements AutoCloseable {
         } else if (isNew || !tryRestore(positionMin)) {
             report(
                     isNew
-                            ? "is waiting for member 0 to create the journal, which needs init or --floor"
+                            ? wait.appendTo("is waiting for member 0 to create the journal", NEW_ADVICE)
                             : waitingNotice());
             LockSupport.parkNanos(RETRY_NS);
         }
     }
 
     private String waitingNotice() {
-        return (files.hasJournal()
-                        ? "keeps its unusable journal unchanged until another member has a good one"
-                        : "has no journal and is asking the other members for one")
-                + ADVICE;
+        return files.hasJournal()
+                ? "keeps its unusable journal unchanged until another member has a good one" + ADVICE
+                : wait.appendTo("has no journal yet, and is asking the other members for one", ADVICE);
     }
 
     private boolean tryRestore(final long positionMin) {
