@@ -64,7 +64,7 @@ final class ProcessorChecks {
         }
         final String fix;
         if (cores <= spinning || !online.containsAll(pinned)) {
-            fix = "./fencegate up --profile laptop";
+            fix = "start the server with --profile laptop";
         } else if (cores < 2) {
             fix = "give this machine or container a second core";
         } else {
@@ -95,11 +95,7 @@ final class ProcessorChecks {
                     areMembers ? "fencegate plan --profile " + profileName + " --members HOSTS" : "fencegate plan");
         } catch (final IllegalArgumentException unusable) {
             return Finding.of(
-                    "cores",
-                    Health.FAIL,
-                    unusable.getMessage(),
-                    why,
-                    areMembers ? "use --profile laptop" : "fencegate up --profile laptop");
+                    "cores", Health.FAIL, unusable.getMessage(), why, "start the server with --profile laptop");
         }
     }
 

@@ -87,7 +87,7 @@ final class VolumeChecks {
                     found,
                     "a copy-on-write file system can need new space to write to preallocated files, so a full disk may"
                             + " stop the gateway; on btrfs the journal turns copy-on-write off, but a snapshot undoes that",
-                    "./fencegate up --dir DIRECTORY_ON_EXT4_OR_XFS");
+                    "start the server with --dir DIRECTORY_ON_EXT4_OR_XFS");
         }
         return Finding.of(
                 "journal",
@@ -96,7 +96,7 @@ final class VolumeChecks {
                 "the journal needs a local, persistent file system for its locks, memory mapping and"
                         + " syncs; writes are refused when the disk is full",
                 network || isVolatile
-                        ? "./fencegate up --dir /var/lib/fencegate"
-                        : "./fencegate up --dir DIRECTORY_ON_A_LARGER_VOLUME");
+                        ? "start the server with --dir /var/lib/fencegate"
+                        : "start the server with --dir DIRECTORY_ON_A_LARGER_VOLUME");
     }
 }

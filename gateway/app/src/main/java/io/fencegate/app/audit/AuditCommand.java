@@ -2,6 +2,7 @@ package io.fencegate.app.audit;
 
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.journal.BackupChoice;
+import io.fencegate.app.journal.JournalLocation;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.FailureText;
@@ -33,7 +34,6 @@ import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code fencegate audit}: prints, verifies or hashes a journal, whose gateway may be running. */
 @Command(
@@ -64,12 +64,8 @@ public final class AuditCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Parameters(
-            paramLabel = "DIR",
-            description =
-                    "Journal directory, the data directory that contains it, a backup, or a directory of backups for"
-                            + " the newest.")
-    private Path directory;
+    @Mixin
+    private JournalLocation location;
 
     @Option(
             names = "--verify",
@@ -139,6 +135,10 @@ public final class AuditCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        return location.run(terminal, output.json(), this::execute);
+    }
+
+    private int execute() {
         format = output.json() ? RowFormat.JSON : format;
         if ((against != null || hash) && (verify || resource != null || incidents || follow)) {
             // A hash covers a fixed, unfiltered range of records, and proves nothing about later ones.
@@ -160,7 +160,7 @@ public final class AuditCommand implements Callable<Integer> {
         if (Math.max(1, from) > last()) {
             throw new CommandException(ExitCode.USAGE, "the range is empty: --from " + from + " --to " + to);
         }
-        final BackupChoice choice = BackupChoice.of(directory, terminal);
+        final BackupChoice choice = BackupChoice.of(location.directory(), terminal);
         final Path journal = choice.journal();
         if (!verify) {
             choice.warnIfDamaged(terminal);

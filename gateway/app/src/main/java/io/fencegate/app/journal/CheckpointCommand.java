@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** {@code fencegate journal checkpoint}: writes a checkpoint, so that the next start replays only later records. */
 @Command(
@@ -44,8 +43,8 @@ public final class CheckpointCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Parameters(paramLabel = "DIR", description = "Journal directory, or the data directory that contains it.")
-    private Path directory;
+    @Mixin
+    private JournalLocation location;
 
     public CheckpointCommand(final Terminal terminal) {
         this.terminal = terminal;
@@ -53,7 +52,11 @@ public final class CheckpointCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        GatewayDirectory.findJournals(directory).forEach(journal -> print(write(journal)));
+        return location.run(terminal, output.json(), this::execute);
+    }
+
+    private int execute() {
+        GatewayDirectory.findJournals(location.directory()).forEach(journal -> print(write(journal)));
         return ExitCode.DONE.code();
     }
 
@@ -77,12 +80,13 @@ public final class CheckpointCommand implements Callable<Integer> {
         } catch (final UncheckedIOException failed) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "cannot write the checkpoint; any previous one remains valid: dir=" + directory + " reason="
-                            + FailureText.describe(failed));
+                    "cannot write the checkpoint; any previous one remains valid: dir=" + location.directory()
+                            + " reason=" + FailureText.describe(failed));
         } catch (final JournalCorruptException corrupt) {
             throw new CommandException(
                     ExitCode.VIOLATION,
-                    corrupt.getMessage() + "; nothing was changed; see: fencegate audit --verify " + directory);
+                    corrupt.getMessage() + "; nothing was changed; see: fencegate audit --verify "
+                            + location.directory());
         }
     }
 }

@@ -18,7 +18,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code fencegate journal digest}: prints a hash for comparing the members' journals. */
 @Command(
@@ -42,8 +41,8 @@ public final class DigestCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Parameters(paramLabel = "DIR", description = "Journal directory, or the data directory that contains it.")
-    private Path directory;
+    @Mixin
+    private JournalLocation location;
 
     @Option(names = "--from", paramLabel = "POSITION", description = "First position. Default: the oldest retained.")
     private long from = 1;
@@ -57,10 +56,14 @@ public final class DigestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        return location.run(terminal, output.json(), this::execute);
+    }
+
+    private int execute() {
         if (Math.max(1, from) > to) {
             throw new CommandException(ExitCode.USAGE, "the range is empty: --from " + from + " --to " + to);
         }
-        for (final Path journal : GatewayDirectory.findJournals(directory)) {
+        for (final Path journal : GatewayDirectory.findJournals(location.directory())) {
             final JournalHash hash = hash(journal);
             terminal.print(
                     output.json()

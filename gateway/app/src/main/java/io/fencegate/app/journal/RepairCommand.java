@@ -21,7 +21,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code fencegate journal repair}: reports journal damage, and truncates a damaged tail on request. */
 @Command(
@@ -50,8 +49,8 @@ public final class RepairCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Parameters(paramLabel = "DIR", description = "Journal directory, or the data directory that contains it.")
-    private Path directory;
+    @Mixin
+    private JournalLocation location;
 
     @Option(
             names = "--cut-at",
@@ -66,7 +65,11 @@ public final class RepairCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final Path journal = JournalChoice.only(directory);
+        return location.run(terminal, output.json(), this::execute);
+    }
+
+    private int execute() {
+        final Path journal = JournalChoice.only(location.directory());
         final JournalRepair repair = new JournalRepair(journal);
         try {
             final JournalRole role = JournalRole.of(journal);

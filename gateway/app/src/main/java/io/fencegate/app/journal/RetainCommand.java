@@ -24,7 +24,6 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code fencegate journal retain}: removes old segments. */
 @Command(
@@ -57,8 +56,8 @@ public final class RetainCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Parameters(paramLabel = "DIR", description = "Journal directory, or the data directory that contains it.")
-    private Path directory;
+    @Mixin
+    private JournalLocation location;
 
     @ArgGroup(multiplicity = "1")
     private Limit limit;
@@ -96,7 +95,11 @@ public final class RetainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        GatewayDirectory.findJournals(directory).forEach(this::retain);
+        return location.run(terminal, output.json(), this::execute);
+    }
+
+    private int execute() {
+        GatewayDirectory.findJournals(location.directory()).forEach(this::retain);
         return ExitCode.DONE.code();
     }
 
@@ -128,7 +131,7 @@ public final class RetainCommand implements Callable<Integer> {
             throw new CommandException(
                     ExitCode.VIOLATION,
                     damaged.getMessage() + "; removal stopped at the damage; see: fencegate audit --verify "
-                            + directory);
+                            + location.directory());
         }
     }
 

@@ -9,6 +9,7 @@ import io.fencegate.tuning.Finding;
 import io.fencegate.tuning.Health;
 import io.fencegate.tuning.cpu.KernelFiles;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +36,16 @@ final class DeploymentChecks {
         return List.of(durability(), retention(), sealKey(), logins(), clusterBuffers(kernel));
     }
 
+    /** Returns what replaces the findings for a server's directory, if its settings were not given. */
+    static Finding unknownSettings(final Path directory) {
+        return finding(
+                "settings",
+                false,
+                NameText.printable("dir=" + directory + " belongs to a server whose settings were not given"),
+                "durability, retention, seal key, logins and cluster buffers were not checked",
+                "give doctor the server's --config, or its --members and --secret");
+    }
+
     private Finding durability() {
         final boolean hasOwnSequencer = isOneProcess && !isExternal;
         final boolean areWritesSynced =
@@ -48,7 +59,7 @@ final class DeploymentChecks {
                         ? describe(Settings.JOURNAL_DURABILITY, Settings.SEQUENCER_DURABILITY)
                         : describe(Settings.JOURNAL_DURABILITY),
                 "power loss takes acknowledged writes and grants that were not synced",
-                "run fencegate server on three hosts, or set "
+                "run fencegate server, or set "
                         + (areWritesSynced ? "" : "journal.durability=disk")
                         + (areWritesSynced || areGrantsSynced ? "" : " and ")
                         + (areGrantsSynced ? "" : "sequencer.durability=disk"));
@@ -104,6 +115,7 @@ final class DeploymentChecks {
 
     private Finding clusterBuffers(final KernelFiles kernel) {
         final boolean isCluster = Settings.isReplicated(settings)
+                        && settings.get(Settings.GATEWAY_MEMBERS).size() != 1
                 || settings.get(Settings.SEQUENCER_MEMBERS).size() > 1;
         final String limit = kernel.text("/proc/sys/net/core/rmem_max").orElse("unknown");
         return finding(
@@ -111,7 +123,7 @@ final class DeploymentChecks {
                 !isCluster || limit.matches("\\d{1,18}") && Long.parseLong(limit) >= CLUSTER_BUFFER_LENGTH,
                 isCluster
                         ? "net.core.rmem_max=" + limit + " wanted=" + CLUSTER_BUFFER_LENGTH
-                        : "no cluster is configured",
+                        : "no cluster of several hosts is configured",
                 "a member that waits for a core drops its peers' messages, and elections repeat",
                 "sysctl -w net.core.rmem_max=" + CLUSTER_BUFFER_LENGTH);
     }

@@ -6,6 +6,7 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.Terminal;
@@ -63,8 +64,14 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private int execute(final Configuration settings) {
-        final List<Finding> findings = new ArrayList<>(checkHost(settings));
-        findings.addAll(new DeploymentChecks(settings).run(new LinuxHost()::text));
+        final Path directory = options.directory(terminal);
+        final boolean hasMembers = !settings.get(Settings.GATEWAY_MEMBERS).isEmpty();
+        final boolean lacksSettings = !hasMembers && GatewayDirectory.holdsSeparateMember(directory);
+        final List<Finding> findings = new ArrayList<>(checkHost(settings, hasMembers || lacksSettings));
+        findings.addAll(
+                lacksSettings
+                        ? List.of(DeploymentChecks.unknownSettings(directory))
+                        : new DeploymentChecks(settings).run(new LinuxHost()::text));
         boolean failed = false;
         for (final Finding finding : findings) {
             failed |= finding.health() == Health.FAIL;
@@ -87,13 +94,17 @@ public final class DoctorCommand implements Callable<Integer> {
         return (failed ? ExitCode.REFUSED : ExitCode.DONE).code();
     }
 
-    private List<Finding> checkHost(final Configuration settings) {
+    private List<Finding> checkHost(final Configuration settings, final boolean isMember) {
         final Profile profile = Profile.named(options.profileName(terminal));
         final int eventLoops = EventLoops.ofHost(settings).count();
-        final Path journal = DataDirectory.journalOf(settings, options.directory(terminal));
-        return settings.get(Settings.GATEWAY_MEMBERS).isEmpty()
-                ? Doctor.run(effectiveProfile(profile, settings), eventLoops, journal)
-                : Doctor.runForMembers(effectiveProfile(profile.forMember(), settings), eventLoops, journal);
+        final Path directory = options.directory(terminal);
+        return isMember
+                ? Doctor.runForMembers(
+                        effectiveProfile(profile.forMember(), settings),
+                        eventLoops,
+                        GatewayDirectory.member(directory, 0).getParent())
+                : Doctor.run(
+                        effectiveProfile(profile, settings), eventLoops, DataDirectory.journalOf(settings, directory));
     }
 
     /** Returns the profile with the user's thread and core settings applied. */

@@ -3,6 +3,7 @@ package io.fencegate.app.timeline;
 import io.fencegate.app.audit.TimeOptions;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.journal.BackupChoice;
+import io.fencegate.app.journal.JournalLocation;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.FailureText;
@@ -27,7 +28,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code fencegate timeline}: draws a journal's holders, writes and refusals as HTML or SVG. */
 @Command(
@@ -57,11 +57,8 @@ public final class TimelineCommand implements Callable<Integer> {
     @Mixin
     private TimeOptions times;
 
-    @Parameters(
-            paramLabel = "DIR",
-            description =
-                    "Journal directory, the data directory that contains it, a backup, or a directory of backups.")
-    private Path directory;
+    @Mixin
+    private JournalLocation location;
 
     @Option(
             names = "--out",
@@ -79,6 +76,10 @@ public final class TimelineCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        return location.run(terminal, output.json(), this::execute);
+    }
+
+    private int execute() {
         final String name = file.toString().toLowerCase(Locale.ROOT);
         final boolean isSvg = name.endsWith(".svg");
         if (!isSvg && !name.endsWith(".html")) {
@@ -117,9 +118,9 @@ public final class TimelineCommand implements Callable<Integer> {
     }
 
     private void read(final Timeline timeline) {
-        final Progress progress = Progress.start(terminal, "reading the journal: dir=" + directory);
+        final Progress progress = Progress.start(terminal, "reading the journal: dir=" + location.directory());
         try {
-            final BackupChoice choice = BackupChoice.of(directory, terminal);
+            final BackupChoice choice = BackupChoice.of(location.directory(), terminal);
             final List<History.Part> parts = History.of(choice, terminal);
             timeline.isDamaged = choice.warnIfDamaged(terminal);
             timeline.positionFirst = parts.get(0).first();

@@ -82,7 +82,7 @@ public final class GatewayDirectory {
     }
 
     /** Returns whether the directory has the journal of a member that {@code up} does not run. */
-    static boolean holdsSeparateMember(final Path directory) {
+    public static boolean holdsSeparateMember(final Path directory) {
         return countOf(directory) == 0 && !memberJournals(directory).isEmpty();
     }
 
