@@ -1,6 +1,5 @@
 package io.fencegate.app.server;
 
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
@@ -11,26 +10,36 @@ import io.fencegate.assembly.secret.NewLogin;
 import io.fencegate.assembly.secret.PrivateFile;
 import io.fencegate.client.login.Login;
 import io.fencegate.codecs.text.NameText;
+import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
+import io.fencegate.core.access.Right;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginVerifier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code fencegate credentials}: manages the principals in a credentials file, and their secrets. */
 @Command(
         name = "credentials",
         description = {
             "List, add or remove principals, or rotate their secrets.",
+            "allow sets up an application in one step: it adds the principal if it is new, limits it to --prefix at"
+                    + " the gateways, and gives it acquire and watch on that prefix at the running sequencer. It can"
+                    + " be repeated. The other actions change only the file.",
             "Use the same file on every sequencer node (sequencer.credentials.file);"
                     + " gateways can use it too (gateway.credentials.file)."
                     + " Servers check it for changes once a second. They end the sessions of a principal that is"
@@ -39,20 +48,27 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
+            "  $ fencegate credentials cluster.secret allow shop --prefix orders/ \\",
+            "      --client shop.login --url fencegate://a,b,c",
             "  $ fencegate credentials nodes.credentials add alice --client alice.login",
             "  added=alice file=nodes.credentials client=alice.login",
             "  $ fencegate acquire orders --credentials alice.login",
             "  $ fencegate credentials nodes.credentials rotate alice --client new.login",
             "  $ fencegate credentials nodes.credentials retire alice",
             "",
-            "Exit codes: 0 success; 2 invalid usage, or a file is unreadable, unwritable or accessible"
-                    + " to other users."
+            "Exit codes: 0 success; 1 the sequencer refused; 2 invalid usage, or a file is unreadable, unwritable or"
+                    + " accessible to other users; 3 sequencer unreachable."
         })
 public final class CredentialsCommand implements Callable<Integer> {
+    private static final List<String> OFFLINE_OPTIONS = List.of("--client", "--prefix", "--stdin", "--json", "--color");
+
     private final Terminal terminal;
 
     @Mixin
-    private OutputOptions output;
+    private final RightsRequest rights;
+
+    @Spec
+    private CommandSpec command;
 
     @Parameters(
             index = "0",
@@ -64,9 +80,10 @@ public final class CredentialsCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "ACTION",
-            description = "add, remove, rotate or retire. Adding an existing principal replaces its secrets at once."
-                    + " rotate gives it a second secret, and retire removes the older one."
-                    + " Omit to list the principals.")
+            description =
+                    "allow, add, remove, rotate or retire. Adding an existing principal replaces its secrets at once."
+                            + " rotate gives it a second secret, and retire removes the older one."
+                            + " Omit to list the principals.")
     private String action;
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "NAME", description = "Name of the principal.")
@@ -82,8 +99,8 @@ public final class CredentialsCommand implements Callable<Integer> {
     @Option(
             names = "--prefix",
             paramLabel = "PREFIX",
-            description = "At gateways, restrict the principal to resources whose names start with PREFIX;"
-                    + " '' allows all. For the sequencer, use sequencer access. Default:"
+            description = "Restrict the principal to resources whose names start with PREFIX; '' allows all."
+                    + " Except with allow, this applies only at gateways. Default:"
                     + " unchanged, or all resources for a new principal.")
     private String prefix;
 
@@ -92,14 +109,20 @@ public final class CredentialsCommand implements Callable<Integer> {
 
     public CredentialsCommand(final Terminal terminal) {
         this.terminal = terminal;
+        rights = new RightsRequest(terminal);
     }
 
     @Override
     public Integer call() {
+        if (!"allow".equals(action)) {
+            requireOfflineOptions();
+        }
         if (action == null) {
             list();
         } else if (!Principal.isName(name)) {
             throw new CommandException(ExitCode.USAGE, Principal.RULE);
+        } else if (action.equals("allow")) {
+            allow(new Principal(name));
         } else if (action.equals("add")) {
             add(new Principal(name));
         } else if (action.equals("remove")) {
@@ -112,9 +135,19 @@ public final class CredentialsCommand implements Callable<Integer> {
             throw new CommandException(
                     ExitCode.USAGE,
                     "no such action: " + action
-                            + "; choose add or remove for a principal, or rotate or retire for its secret");
+                            + "; choose add or remove for a principal, allow to add it with its rights, or rotate or retire for its secret");
         }
         return ExitCode.DONE.code();
+    }
+
+    private void requireOfflineOptions() {
+        for (final OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
+            if (!OFFLINE_OPTIONS.contains(option.longestName())) {
+                throw new CommandException(
+                        ExitCode.USAGE,
+                        option.longestName() + " applies only to allow; the other actions change only the file");
+            }
+        }
     }
 
     private void list() {
@@ -131,20 +164,76 @@ public final class CredentialsCommand implements Callable<Integer> {
                 json.put("prefix", prefixText);
                 text += " prefix=" + NameText.printable(prefixText);
             }
-            terminal.print(output.json() ? json.toString() : text);
+            terminal.print(rights.printsJson() ? json.toString() : text);
         }
     }
 
     private void add(final Principal principal) {
         final CredentialBook table = Files.exists(file) ? Admissions.read(file) : CredentialBook.NONE;
+        requireRoom(table, principal);
+        final NewLogin login = newLogin(principal);
+        store("added", table.with(principal, login.verifier()), login);
+    }
+
+    /** The rule comes first and the secret file last, so a run that fails leaves no principal without its login. */
+    private void allow(final Principal principal) {
+        final CredentialBook table = Admissions.read(file);
+        requireRoom(table, principal);
+        requireOtherClientFile();
+        final Optional<NewLogin> stored =
+                client != null && Files.exists(client) ? Optional.of(NewLogin.read(client)) : Optional.empty();
+        final NewLogin login = stored.isPresent() && !stdin ? stored.get() : newLogin(principal);
+        if (stored.isPresent()
+                && !(stored.get().principal().equals(principal)
+                        && stored.get().secret().equals(login.secret()))) {
+            throw new CommandException(
+                    ExitCode.USAGE, "the file holds another login: file=" + client + "; choose another name");
+        }
+        final boolean isNew = !table.knows(principal);
+        final CredentialBook changed = limited(isNew ? table.with(principal, login.verifier()) : table, principal);
+        if (!isNew) {
+            requireUnchanged(table, changed, login);
+        }
+        final String prefixText = changed.prefix(principal).text();
+        if (!rights.allow(new AccessRule(name, prefixText, Right.ACQUIRE.bit() | Right.WATCH.bit()), file)) {
+            return;
+        }
+        if (isNew) {
+            if (client != null && stored.isEmpty()) {
+                PrivateFile.create(client, login.line() + "\n");
+            }
+            // Read again, because the request may have taken a while.
+            write(limited(Admissions.read(file).with(principal, login.verifier()), principal), login);
+        }
+        printStored("allowed", principal, prefixText, isNew ? login.secret() : null);
+        if (isNew) {
+            terminal.printNotice("copy " + file + " to every host that does not have it yet");
+        }
+    }
+
+    private void requireUnchanged(final CredentialBook table, final CredentialBook changed, final NewLogin login) {
+        final String known = table.prefix(login.principal()).text();
+        if (!known.equals(changed.prefix(login.principal()).text())) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the principal exists with another prefix: name=" + name + " prefix='" + known
+                            + "'; leave out --prefix, or choose another name");
+        }
+        if ((client != null || stdin) && !login.isAcceptedBy(table.verifier(login.principal()))) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the principal exists with another secret: name=" + name
+                            + "; leave out --client and --stdin to keep it, or use rotate for a new one");
+        }
+    }
+
+    private static void requireRoom(final CredentialBook table, final Principal principal) {
         if (table.names().size() >= CredentialBook.PRINCIPALS_MAX && !table.knows(principal)) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "the file already has the maximum number of principals: max=" + CredentialBook.PRINCIPALS_MAX
                             + "; remove one first");
         }
-        final NewLogin login = newLogin(principal);
-        store("added", table.with(principal, login.verifier()), login);
     }
 
     private void rotate(final Principal principal) {
@@ -190,16 +279,27 @@ public final class CredentialsCommand implements Callable<Integer> {
     private void store(final String outcome, final CredentialBook table, final NewLogin login) {
         final Principal principal = login.principal();
         final CredentialBook changed = limited(table, principal);
+        requireOtherClientFile();
         if (client != null) {
-            if (client.toAbsolutePath().normalize().equals(file.toAbsolutePath().normalize())) {
-                throw new CommandException(ExitCode.USAGE, "--client must not be the credentials file: file=" + file);
-            }
             PrivateFile.create(client, login.line() + "\n");
         }
+        write(changed, login);
+        printStored(outcome, principal, changed.prefix(principal).text(), login.secret());
+    }
+
+    private void requireOtherClientFile() {
+        if (client != null
+                && client.toAbsolutePath()
+                        .normalize()
+                        .equals(file.toAbsolutePath().normalize())) {
+            throw new CommandException(ExitCode.USAGE, "--client must not be the credentials file: file=" + file);
+        }
+    }
+
+    private void write(final CredentialBook changed, final NewLogin login) {
         final String text =
                 ClusterSecret.PRINCIPAL.whole(changed.format(Files.exists(file) ? PrivateFile.read(file) : ""));
-        PrivateFile.replace(file, isOperatorOfSecret(principal) ? withOperator(text, login) : text);
-        printStored(outcome, principal, changed.prefix(principal).text(), login.secret());
+        PrivateFile.replace(file, isOperatorOfSecret(login.principal()) ? withOperator(text, login) : text);
     }
 
     private boolean isOperatorOfSecret(final Principal principal) {
@@ -235,11 +335,11 @@ public final class CredentialsCommand implements Callable<Integer> {
         if (client != null) {
             json.put("client", client.toString());
             text += " client=" + client;
-        } else if (!stdin) {
+        } else if (!stdin && secret != null) {
             json.put("secret", secret);
             text += " secret=" + secret;
         }
-        terminal.print(output.json() ? json.toString() : text);
+        terminal.print(rights.printsJson() ? json.toString() : text);
     }
 
     private void remove(final Principal principal) {
@@ -265,7 +365,7 @@ public final class CredentialsCommand implements Callable<Integer> {
     private void replace(final String outcome, final CredentialBook changed, final Principal principal) {
         PrivateFile.replace(file, ClusterSecret.PRINCIPAL.whole(changed.format(PrivateFile.read(file))));
         terminal.print(
-                output.json()
+                rights.printsJson()
                         ? new JsonObject()
                                 .put(outcome, principal.name())
                                 .put("file", file.toString())

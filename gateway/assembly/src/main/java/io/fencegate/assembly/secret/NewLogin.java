@@ -1,8 +1,14 @@
 package io.fencegate.assembly.secret;
 
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.client.login.Login;
+import io.fencegate.client.login.LoginFile;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.LoginVerifier;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
@@ -27,6 +33,29 @@ public record NewLogin(Principal principal, String secret, LoginVerifier verifie
     /** Returns a login with the user's secret. */
     public static NewLogin of(final Principal principal, final String secret) {
         return of(principal, secret, ITERATIONS_OF_GIVEN);
+    }
+
+    /**
+     * Returns the login in a file, with a new verifier.
+     *
+     * @throws CommandException USAGE if it is no usable login file
+     */
+    public static NewLogin read(final Path file) {
+        try {
+            final Login login = LoginFile.read(file);
+            return of(login.principal(), new String(login.secret(), StandardCharsets.UTF_8));
+        } catch (final IOException | IllegalArgumentException unusable) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the file exists, and is no usable login: file=" + file + " reason=" + unusable.getMessage());
+        }
+    }
+
+    /** Returns whether a stored verifier has this secret, as its only, older or newer one. */
+    public boolean isAcceptedBy(final LoginVerifier stored) {
+        final String own = LoginVerifier.of(secret.getBytes(StandardCharsets.UTF_8), stored.salt(), stored.iterations())
+                .format();
+        return stored.format().startsWith(own) || stored.newest().format().equals(own);
     }
 
     /** {@return the content of a login file, without its newline} */
