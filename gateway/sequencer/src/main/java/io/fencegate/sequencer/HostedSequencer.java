@@ -66,7 +66,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     }
 
     static HostedSequencer leaseTable(final SequencerConfig config, final StopListener listener) {
-        return leaseTable(config, FeatureLevel.SUPPORTED, listener);
+        return leaseTable(config, config.leases().featureLevelMax(), listener);
     }
 
     /** With a lower {@code featureLevel}, the node behaves towards the others as one of an earlier release. */

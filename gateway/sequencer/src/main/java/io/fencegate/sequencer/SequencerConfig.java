@@ -197,7 +197,8 @@ public record SequencerConfig(
      * @return the modified copy
      */
     public SequencerConfig withLimits(final LeaseLimits other) {
-        final LeaseSettings otherLeases = new LeaseSettings(other, leases.keyFile(), leases.grantDelayMs());
+        final LeaseSettings otherLeases =
+                new LeaseSettings(other, leases.keyFile(), leases.grantDelayMs(), leases.featureLevelMax());
         return new SequencerConfig(memberId, members, storage, timings, load, otherLeases, upkeep);
     }
 
@@ -209,7 +210,20 @@ public record SequencerConfig(
      * @throws IllegalArgumentException if the delay is out of range
      */
     public SequencerConfig withGrantDelayMs(final long delayMs) {
-        final LeaseSettings otherLeases = new LeaseSettings(leases.limits(), leases.keyFile(), delayMs);
+        final LeaseSettings otherLeases =
+                new LeaseSettings(leases.limits(), leases.keyFile(), delayMs, leases.featureLevelMax());
+        return new SequencerConfig(memberId, members, storage, timings, load, otherLeases, upkeep);
+    }
+
+    /**
+     * Internal: returns a copy that holds back the cluster's feature level.
+     *
+     * @param level the highest level to which this node lets the cluster rise
+     * @return the modified copy
+     */
+    public SequencerConfig withFeatureLevelMax(final int level) {
+        final LeaseSettings otherLeases =
+                new LeaseSettings(leases.limits(), leases.keyFile(), leases.grantDelayMs(), level);
         return new SequencerConfig(memberId, members, storage, timings, load, otherLeases, upkeep);
     }
 

@@ -9,6 +9,7 @@ import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.sequencer.IdleMode;
 import io.fencegate.sequencer.NodeThread;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
@@ -353,6 +354,14 @@ public final class Settings {
             "How long a sequencer that starts without a log withholds grants; up to 48h. For a rebuild, set it above the"
                     + " longest TTL in use. The longest delay of any node applies, and an existing cluster ignores it.");
 
+    public static final Setting<Optional<Integer>> SEQUENCER_FEATURE_LEVEL = new Setting<>(
+            "sequencer.feature.level",
+            "",
+            Readers.optional(Readers.integer(FeatureLevel.HELD_MIN, FeatureLevel.SUPPORTED)),
+            "Highest feature level to which this node lets the cluster rise, " + FeatureLevel.HELD_MIN + " to "
+                    + FeatureLevel.SUPPORTED + ". During an upgrade, set it to the earlier release's level, so that"
+                    + " you can go back. It never lowers the level. Empty: the newest.");
+
     public static final Setting<List<Integer>> SEQUENCER_CORES = new Setting<>(
             "sequencer.cores",
             "",
@@ -530,6 +539,11 @@ public final class Settings {
 
     private Settings() {}
 
+    /** Returns {@code sequencer.feature.level} if it is below the newest level. */
+    public static Optional<Integer> heldFeatureLevel(final Configuration configuration) {
+        return configuration.get(SEQUENCER_FEATURE_LEVEL).filter(level -> level < FeatureLevel.SUPPORTED);
+    }
+
     /** Returns whether {@code journal.durability} is {@code replicated}, or {@code gateway.nodes} is above 1. */
     public static boolean isReplicated(final Configuration configuration) {
         return REPLICATED.equalsIgnoreCase(configuration.text(JOURNAL_DURABILITY))
@@ -602,6 +616,7 @@ public final class Settings {
                 SEQUENCER_SNAPSHOT_LENGTH,
                 SEQUENCER_LOG_BUDGET,
                 SEQUENCER_GRANT_DELAY,
+                SEQUENCER_FEATURE_LEVEL,
                 SEQUENCER_CORES,
                 SEQUENCER_IDLE,
                 SEQUENCER_DURABILITY,

@@ -36,7 +36,7 @@ final class BoundSealCheck {
     }
 
     /**
-     * Returns unless a node is known to run an earlier release.
+     * Returns unless a node is known to run an earlier release, or to hold back the feature level for one.
      *
      * @param endpoints some or all nodes; empty if the command knows only proxies
      * @throws CommandException REFUSED, with the nodes to upgrade
@@ -48,6 +48,14 @@ final class BoundSealCheck {
             if (report != null) {
                 ask(report.sequencer());
             }
+        }
+        if (reports.values().stream()
+                .map(CompletableFuture::join)
+                .anyMatch(report -> report != null && report.process().containsKey("featureLevelHeld"))) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    "this journal needs a token floor that seals are bound to, which an earlier release cannot use;"
+                            + " restart the sequencer's nodes without sequencer.feature.level, and run this command again");
         }
         final List<String> outdated = reports.keySet().stream()
                 .filter(this::isOutdated)

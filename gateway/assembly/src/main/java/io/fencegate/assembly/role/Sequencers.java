@@ -29,6 +29,7 @@ import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.SequencerInUseException;
 import io.fencegate.sequencer.SequencerNode;
 import io.fencegate.sequencer.SequencerTimings;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.ServiceWarmUp;
@@ -137,6 +138,7 @@ public final class Sequencers {
                         .withStorage(storage(configuration, config))
                         .withUpkeep(maintenance(configuration))
                         .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
+                        .withFeatureLevelMax(featureLevelMax(configuration))
                         .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                         .withThreads(thread -> threads.named(thread.label())))
                 .toList();
@@ -223,6 +225,7 @@ public final class Sequencers {
                             .withTimings(SequencerTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT)))
                             .withUpkeep(maintenance(configuration))
                             .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
+                            .withFeatureLevelMax(featureLevelMax(configuration))
                             .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                             .withThreads(thread -> thread == NodeThread.DRIVER
                                     ? UnusedCounters.freeingBefore(threads.named(thread.label()), aeronDirectory)
@@ -343,6 +346,10 @@ public final class Sequencers {
 
     private static UpkeepConfig maintenance(final Configuration configuration) {
         return UpkeepConfig.DEFAULT.withSnapshotLength(configuration.get(Settings.SEQUENCER_SNAPSHOT_LENGTH));
+    }
+
+    private static int featureLevelMax(final Configuration configuration) {
+        return configuration.get(Settings.SEQUENCER_FEATURE_LEVEL).orElse(FeatureLevel.SUPPORTED);
     }
 
     private static SelfRepair repair(final Configuration configuration) {

@@ -48,6 +48,9 @@ public final class FeatureLevel {
     /** The highest level that this release can apply. */
     public static final int SUPPORTED = SHARED_SESSIONS;
 
+    /** The lowest level that an operator can hold. Older releases cannot read all files that this one writes. */
+    public static final int HELD_MIN = CHECK_INS;
+
     /** The newest wire version of commands at each level, starting with {@link #INITIAL}. */
     private static final int[] WIRE_VERSIONS = {1, 1, 1, 2, 3, 4, 5};
 

@@ -2,6 +2,7 @@ package io.fencegate.sequencer.charter;
 
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
 
 /**
  * Public API: the initial lease limits, the seal keys and the grant delay of a sequencer node.
@@ -13,8 +14,9 @@ import io.fencegate.core.lease.command.LeaseLimits;
  * @param keyFile the source of the seal keys; the log determines which are live. Without keys, grants are not sealed
  * @param grantDelayMs how long a new cluster withholds grants, so that the leases of a lost one end first; 0 to 48
  *     hours. The longest delay of any node applies. A cluster that exists ignores it
+ * @param featureLevelMax internal: the highest feature level to which this node lets the cluster rise
  */
-public record LeaseSettings(LeaseLimits limits, SealKey.Source keyFile, long grantDelayMs) {
+public record LeaseSettings(LeaseLimits limits, SealKey.Source keyFile, long grantDelayMs, int featureLevelMax) {
     /** The longest grant delay, in milliseconds: twice the longest TTL. */
     public static final long GRANT_DELAY_MAX_MS = 2 * LeaseLimits.TTL_MAX_MS;
 
@@ -26,7 +28,23 @@ public record LeaseSettings(LeaseLimits limits, SealKey.Source keyFile, long gra
      * @param grantDelayMs how long a new cluster withholds grants
      * @throws IllegalArgumentException if the delay is out of range
      */
+    public LeaseSettings(final LeaseLimits limits, final SealKey.Source keyFile, final long grantDelayMs) {
+        this(limits, keyFile, grantDelayMs, FeatureLevel.SUPPORTED);
+    }
+
+    /**
+     * Internal: creates settings that may hold back the feature level.
+     *
+     * @param limits the limits that the cluster is bootstrapped with
+     * @param keyFile the source of the seal keys
+     * @param grantDelayMs how long a new cluster withholds grants
+     * @param featureLevelMax the highest feature level to which this node lets the cluster rise
+     * @throws IllegalArgumentException if the delay or the level is out of range
+     */
     public LeaseSettings {
+        if (featureLevelMax < FeatureLevel.HELD_MIN || featureLevelMax > FeatureLevel.SUPPORTED) {
+            throw new IllegalArgumentException("this feature level cannot be held: featureLevelMax=" + featureLevelMax);
+        }
         if (grantDelayMs < 0 || grantDelayMs > GRANT_DELAY_MAX_MS) {
             throw new IllegalArgumentException("the grant delay must be 0 to 48 hours: grantDelayMs=" + grantDelayMs);
         }
