@@ -49,6 +49,7 @@ public final class StatusPorts implements AutoCloseable {
             "positionApplied",
             "journalPosition",
             "grantsWithheldMs",
+            "featureLevel",
             "leases",
             "fences",
             "fencesMax",
@@ -179,6 +180,10 @@ public final class StatusPorts implements AutoCloseable {
                     "gateway",
                     gateway));
             process.putAll(currentFields.get());
+            ClusterSecret.read(configuration)
+                    .ifPresent(text -> process.put("principals", Long.toString(ClusterSecret.PRINCIPAL.count(text))));
+            Settings.heldFeatureLevel(configuration)
+                    .ifPresent(level -> process.put("featureLevelHeld", level.toString()));
             keyFile().ifPresent(file -> process.put("keys", fingerprintsIn(file)));
             report = new StatusReport(process, servers()).format().getBytes(StandardCharsets.US_ASCII);
             reportedNs = System.nanoTime();

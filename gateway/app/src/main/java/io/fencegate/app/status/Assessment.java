@@ -21,6 +21,7 @@ final class Assessment {
     private static final long FREE_BYTES_MIN = 128 << 20;
 
     private final List<Server> servers;
+    private final SecretFiles secrets;
     private final Map<String, List<Server>> clusters;
     private final List<String> outages = new ArrayList<>();
     private final List<String> weaknesses = new ArrayList<>();
@@ -37,6 +38,12 @@ final class Assessment {
     }
 
     Assessment(final List<Server> servers) {
+        this(servers, Optional.empty());
+    }
+
+    /** {@code ownSecret} is the text of the command's own secret file. */
+    Assessment(final List<Server> servers, final Optional<String> ownSecret) {
+        secrets = new SecretFiles(servers, ownSecret);
         this.servers = List.copyOf(servers);
         clusters = servers.stream()
                 .filter(server -> !server.role().equals(Server.PROXY))
@@ -49,9 +56,7 @@ final class Assessment {
                 .distinct()
                 .forEach(host -> impairments.add(host + " is stopping"));
         weaknesses.addAll(impairments);
-        if (haveDifferentSecrets()) {
-            weaknesses.add("the hosts have different secret files; copy the current one to all");
-        }
+        weaknesses.addAll(secrets.differences());
         if (!hasGateway()) {
             weaknesses.add("no gateway is known: add gateway=HOSTS to the connection string, or set"
                     + " client.gateway.channel on the sequencer's nodes");
@@ -68,7 +73,7 @@ final class Assessment {
         }
         final boolean areAllReady = servers.stream()
                 .allMatch(server -> server.role().equals(Server.PROXY) ? server.isReady() : counts(server));
-        return areAllReady && impairments.isEmpty() && hasGateway() && !haveDifferentSecrets()
+        return areAllReady && impairments.isEmpty() && hasGateway() && !secrets.differ()
                 ? State.HEALTHY
                 : State.DEGRADED;
     }
@@ -85,6 +90,13 @@ final class Assessment {
         return reasons;
     }
 
+    /** Returns what the operator should know, although it does not affect the state. */
+    List<String> notes() {
+        final List<String> notes = new ArrayList<>(secrets.notes());
+        notes.addAll(HeldLevel.notes(servers));
+        return notes;
+    }
+
     /** Returns whether a server leads its cluster in the latest term that a leader has reported. */
     boolean isLeader(final Server server) {
         return leaderOf(server.cluster()).equals(Optional.of(server));
@@ -96,16 +108,6 @@ final class Assessment {
                 .flatMapToLong(member -> member.position().stream())
                 .max();
         return server.position().stream().map(own -> highest.orElse(own) - own).findFirst();
-    }
-
-    /** A host with an outdated file is ready, but refuses clients or their tickets once it leads. */
-    private boolean haveDifferentSecrets() {
-        return servers.stream()
-                        .map(server -> server.fields().getOrDefault("secret", ""))
-                        .filter(fingerprint -> !fingerprint.isEmpty())
-                        .distinct()
-                        .count()
-                > 1;
     }
 
     private boolean hasGateway() {

@@ -4,6 +4,7 @@ import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.request.ClientOptions;
 import io.fencegate.assembly.config.ClientSettings;
+import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
@@ -26,7 +27,8 @@ import picocli.CommandLine.Mixin;
             "Asks each sequencer node and gateway over TCP, at the number of its UDP port, and needs no quorum and no"
                     + " login. It waits 2s for a server, unless --timeout is given. LAG is in records for a gateway"
                     + " and in bytes for a sequencer node. TABLE is the use of the fence table, or of the limit on"
-                    + " leases. SYNC and COMMIT are the latest times of a disk sync and of a Raft commit."
+                    + " leases. SYNC and COMMIT are the latest times of a disk sync and of a Raft commit. Given"
+                    + " the cluster's secret file, as --credentials or in --config, it names the logins that a host lacks."
         },
         footer = {
             "",
@@ -63,7 +65,12 @@ public final class DeploymentStatusCommand implements Callable<Integer> {
             ConfigurationOptions.print(configuration, terminal, output.json());
             return ExitCode.DONE.code();
         }
-        final Assessment assessment = new Assessment(survey(configuration));
+        final Assessment assessment = new Assessment(
+                survey(configuration),
+                ClusterSecret.read(configuration)
+                        .or(() -> configuration
+                                .get(Settings.CLIENT_CREDENTIALS_FILE)
+                                .flatMap(ClusterSecret::read)));
         final StatusPrinter printer = new StatusPrinter(assessment, terminal);
         if (output.json()) {
             printer.printJson();

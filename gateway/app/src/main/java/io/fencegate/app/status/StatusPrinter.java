@@ -46,6 +46,7 @@ final class StatusPrinter {
                 .put("state", assessment.state().name())
                 .put("canLoseHost", assessment.canLoseHost())
                 .put("reasons", assessment.reasons())
+                .put("notes", assessment.notes())
                 .toString());
     }
 
@@ -60,6 +61,7 @@ final class StatusPrinter {
                 .filter(server -> server.fields().containsKey("reason"))
                 .forEach(server -> terminal.print(
                         "  " + server.address() + ": " + server.fields().get("reason")));
+        assessment.notes().forEach(note -> terminal.print("note: " + note));
     }
 
     private JsonObject json(final Server server) {
@@ -73,6 +75,10 @@ final class StatusPrinter {
                 .put("leader", assessment.isLeader(server));
         assessment.lagOf(server).ifPresent(lag -> json.put("lag", lag));
         NUMBERS.forEach(name -> server.number(name).ifPresent(value -> json.put(name, value)));
+        if (server.role().equals(Server.SEQUENCER)) {
+            List.of("featureLevel", "featureLevelHeld")
+                    .forEach(name -> server.number(name).ifPresent(value -> json.put(name, value)));
+        }
         for (final String name : List.of("version", "commit", "reason")) {
             if (server.fields().containsKey(name)) {
                 json.put(name, server.fields().get(name));

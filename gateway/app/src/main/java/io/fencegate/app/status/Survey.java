@@ -47,7 +47,37 @@ final class Survey {
         first.map(this::gatewaysOf).ifPresent(named -> addressesOf(named).forEach(this::ask));
         final String all = longestList(gateways, nodes);
         addressesOf(all).forEach(this::ask);
+        return afterChangeOf(nodes)
+                .map(current ->
+                        new Survey(timeout).serversAt(GatewayDiscovery.nodesOf(current.sequencer()), current.gateway()))
+                .orElseGet(() -> serversAt(nodes, all));
+    }
 
+    /**
+     * Returns the report of the host with the newest list, if the cluster has other hosts than these. They may be from
+     * before a change, or from a new host that has not joined yet.
+     */
+    private Optional<StatusReport> afterChangeOf(final List<HostPort> nodes) {
+        return nodes.stream()
+                .flatMap(node -> reportOf(node).stream())
+                .filter(report -> report.process().containsKey("cluster")
+                        && !report.sequencer().isEmpty())
+                .max(Comparator.comparingLong(Survey::hostsVersionOf))
+                .filter(newest -> {
+                    final List<HostPort> current = GatewayDiscovery.nodesOf(newest.sequencer());
+                    // Before any change, the same number of other addresses are only other names for the hosts.
+                    return hostsVersionOf(newest) > 0 ? !current.equals(nodes) : current.size() != nodes.size();
+                });
+    }
+
+    private static long hostsVersionOf(final StatusReport report) {
+        final String version = report.process().getOrDefault("hostsVersion", "");
+        return version.matches("\\d{1,18}") ? Long.parseLong(version) : 0;
+    }
+
+    private List<Server> serversAt(final List<HostPort> nodes, final String all) {
+        nodes.forEach(this::ask);
+        addressesOf(all).forEach(this::ask);
         final List<Server> servers = new ArrayList<>();
         for (int node = 0; node < nodes.size(); node++) {
             servers.add(server(Server.SEQUENCER, 0, node, nodes.get(node)));

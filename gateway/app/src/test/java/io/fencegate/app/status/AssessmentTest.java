@@ -2,11 +2,14 @@ package io.fencegate.app.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.assembly.config.ClusterSecret;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +90,56 @@ class AssessmentTest {
         servers.get(2).fields().put("secret", "2");
         assertEquals(Assessment.State.DEGRADED, new Assessment(servers).state());
         assertEquals(false, new Assessment(servers).canLoseHost());
+    }
+
+    @Test
+    void aHostThatLacksALoginIsNamed() {
+        final String before = "fencegate-secret 1\nprincipal admin:x\nkey 1\n";
+        final String current = before + "principal billing:y\nprincipal shop:z\n";
+        final List<Server> servers = cluster(Server.SEQUENCER, 0, "LFF", "abc");
+        servers.addAll(cluster(Server.GATEWAY, 0, "LFF", "abc"));
+        servers.forEach(server -> report(server, before));
+
+        final Assessment nowhere = new Assessment(servers, Optional.of(current));
+        assertEquals(Assessment.State.HEALTHY, nowhere.state(), "the command's copy may be the outdated one");
+        assertEquals(
+                List.of("the secret file of a:0 and b:1 and c:2 lacks the login of billing and shop"), nowhere.notes());
+
+        servers.stream().filter(server -> server.node() != 1).forEach(server -> report(server, current));
+        final Assessment partly = new Assessment(servers, Optional.of("# a copy\n" + current));
+        assertEquals(Assessment.State.DEGRADED, partly.state());
+        assertEquals(
+                List.of(
+                        "the secret file of a:0 and c:2 equals this command's",
+                        "the secret file of b:1 lacks the login of billing and shop"),
+                partly.reasons().subList(1, 3));
+        final String withoutFile = new Assessment(servers).reasons().get(2);
+        assertTrue(withoutFile.startsWith("the secret file of b:1 has principals=1 hash="), withoutFile);
+    }
+
+    private static void report(final Server server, final String secret) {
+        ClusterSecret.earlierVersions(secret).forEach((fingerprint, lacking) -> {
+            if (lacking.isEmpty()) {
+                server.fields().put("secret", fingerprint);
+            }
+        });
+        server.fields().put("principals", Long.toString(ClusterSecret.PRINCIPAL.count(secret)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, the feature level is held at 6 by b:1;", "7, sequencer.feature.level=6 has no effect on b:1:"})
+    void aHeldLevelIsShownAndIsNoWeakness(final String level, final String note) {
+        final List<Server> servers = cluster(Server.SEQUENCER, 0, "LFF", "abc");
+        servers.addAll(cluster(Server.GATEWAY, 0, "LFF", "abc"));
+        servers.get(0).fields().put("featureLevel", level);
+        assertEquals(List.of(), new Assessment(servers).notes());
+
+        servers.get(1).fields().put("featureLevelHeld", "6");
+        final Assessment assessment = new Assessment(servers);
+
+        assertTrue(assessment.notes().get(0).startsWith(note), assessment.notes()::toString);
+        assertEquals(Assessment.State.HEALTHY, assessment.state());
+        assertTrue(assessment.canLoseHost());
     }
 
     @ParameterizedTest

@@ -7,8 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -42,6 +46,7 @@ public enum ClusterSecret {
 
     private static final String HIDDEN = "#secret ";
     private static final int LENGTH_MAX = 16 << 20;
+    private static final int EARLIER_VERSIONS_MAX = 32;
 
     /** Returns whether a text is that of a secret file. */
     public static boolean is(final String text) {
@@ -65,18 +70,43 @@ public enum ClusterSecret {
 
     /** Returns a hash of {@code cluster.secret.file} without its comments, or an empty string if there is none. */
     public static String fingerprint(final Configuration configuration) {
-        return configuration
-                .get(Settings.CLUSTER_SECRET_FILE)
-                .flatMap(ClusterSecret::read)
-                .map(text -> text.lines()
-                        .map(String::strip)
-                        .filter(line -> !isComment(line))
-                        .collect(Collectors.joining("\n")))
-                .map(ClusterSecret::digest)
-                .orElse("");
+        return read(configuration).map(text -> digest(entriesOf(text))).orElse("");
     }
 
-    private static String digest(final String text) {
+    /** Returns the text of {@code cluster.secret.file}, if there is one. */
+    public static Optional<String> read(final Configuration configuration) {
+        return configuration.get(Settings.CLUSTER_SECRET_FILE).flatMap(ClusterSecret::read);
+    }
+
+    /** Returns the number of this part's entries in a secret file's text. */
+    public long count(final String text) {
+        return entriesOf(text).stream().filter(line -> line.startsWith(tag())).count();
+    }
+
+    /**
+     * Returns the fingerprints of a text and of its versions before the latest principals were added, each with the
+     * principals that it lacks.
+     */
+    public static Map<String, List<String>> earlierVersions(final String text) {
+        final List<String> entries = new ArrayList<>(entriesOf(text));
+        final List<String> lacking = new ArrayList<>();
+        final Map<String, List<String>> versions = new HashMap<>(Map.of(digest(entries), List.of()));
+        for (int i = entries.size() - 1; i >= 0 && lacking.size() < EARLIER_VERSIONS_MAX; i--) {
+            if (entries.get(i).startsWith(PRINCIPAL.tag())) {
+                lacking.add(
+                        0, entries.remove(i).substring(PRINCIPAL.tag().length()).split(":", 2)[0]);
+                versions.put(digest(entries), List.copyOf(lacking));
+            }
+        }
+        return versions;
+    }
+
+    private static List<String> entriesOf(final String text) {
+        return text.lines().map(String::strip).filter(line -> !isComment(line)).toList();
+    }
+
+    private static String digest(final List<String> entries) {
+        final String text = String.join("\n", entries);
         try {
             final byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(hash, 0, Long.BYTES);
