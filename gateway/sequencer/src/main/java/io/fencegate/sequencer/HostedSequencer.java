@@ -23,6 +23,8 @@ import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeSignal;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.core.login.LoginPlace;
+import io.fencegate.sequencer.bootstrap.BootstrapPolicy;
+import io.fencegate.sequencer.bootstrap.BootstrapTracker;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.counters.CounterMirror;
@@ -44,7 +46,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     private final ClusteredService service;
     private final SequencerCounters counters;
     private final int featureLevel;
-    private Supplier<String> bootstrapObstacle = () -> "";
+    private BootstrapPolicy policy = () -> "";
     private volatile StaleLeaderFilter staleLeaders;
     private volatile ClusterNode node;
     private volatile int featureLevelReported = FeatureLevel.INITIAL;
@@ -83,15 +85,15 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
         return new HostedSequencer(config, service, counters, featureLevel);
     }
 
-    /** Sets {@link #bootstrapObstacle()}, before the launch. */
+    /** Sets {@link #bootstrapObstacle()}, before the launch. It may be a whole {@link BootstrapPolicy}. */
     HostedSequencer withBootstrapObstacle(final Supplier<String> obstacle) {
-        bootstrapObstacle = obstacle;
+        policy = obstacle instanceof BootstrapPolicy given ? given : obstacle::get;
         return this;
     }
 
     @Override
     public String bootstrapObstacle() {
-        return bootstrapObstacle.get();
+        return policy.get();
     }
 
     SequencerCounters counters() {
@@ -225,7 +227,11 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
 
     @Override
     public int bootstrapValue() {
-        return Math.toIntExact(config.leases().grantDelayMs());
+        final long restoreDelayMs = policy.restoreDelayMs();
+        return Math.toIntExact(
+                restoreDelayMs == BootstrapPolicy.NO_RESTORE
+                        ? config.leases().grantDelayMs()
+                        : restoreDelayMs | BootstrapTracker.RESTORING);
     }
 
     @Override
@@ -234,8 +240,11 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     }
 
     @Override
-    public void onBootstrapValueOfAll(final int delayMs) {
-        counters.onGrantDelayWanted(Math.min(delayMs, LeaseSettings.GRANT_DELAY_MAX_MS));
+    public void onBootstrapValueOfAll(final int value) {
+        final int restoring = value & BootstrapTracker.RESTORING;
+        final long delayMs = Math.min(value - restoring, LeaseSettings.GRANT_DELAY_MAX_MS);
+        policy.onRestoreDelayOfAll(restoring == 0 ? BootstrapPolicy.NO_RESTORE : delayMs);
+        counters.onGrantDelayWanted(delayMs | restoring);
     }
 
     @Override

@@ -41,6 +41,7 @@ final class ActiveLeases {
     private long waitOrderLast;
     private LeaseEntry mostWanted;
     private long handOverWork;
+    private long ttlLongestMs;
 
     ActiveLeases(
             final TokenSequence tokens,
@@ -276,6 +277,13 @@ final class ActiveLeases {
         leases.add(lease);
         leasesByDeadline.add(lease);
         lease.holder().leaseStarted();
+        ttlLongestMs = Math.max(ttlLongestMs, lease.ttlMs());
+    }
+
+    long takeTtlLongestMs() {
+        final long longestMs = ttlLongestMs;
+        ttlLongestMs = 0;
+        return longestMs;
     }
 
     /** Appends a wait to its lease's queue. */
@@ -364,6 +372,8 @@ final class ActiveLeases {
     }
 
     private void publishEvent(final LeaseEventKind kind, final LeaseEntry lease, final long logTimeMs) {
+        // A delayed release may outlast the TTL.
+        ttlLongestMs = Math.max(ttlLongestMs, Math.max(lease.ttlMs(), lease.remainingMs(logTimeMs)));
         watches.publish(kind, lease.holder().id(), lease.token(), lease.remainingMs(logTimeMs), lease.name());
     }
 

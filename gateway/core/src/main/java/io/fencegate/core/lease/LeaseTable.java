@@ -301,6 +301,14 @@ public final class LeaseTable {
         leases.withheld().until(logTimeMs);
     }
 
+    /**
+     * Returns the longest TTL or release delay of the leases that were granted, renewed, released or loaded since the
+     * previous call, or 0. No response depends on it.
+     */
+    public long takeTtlLongestMs() {
+        return leases.takeTtlLongestMs();
+    }
+
     /** Returns for how much longer grants are withheld, or 0. */
     public long withheldMs(final long logTimeMs) {
         return leases.withheld().remainingMs(logTimeMs);

@@ -14,14 +14,23 @@ import java.util.stream.IntStream;
  * <p>The timer's value is the digest plus the grant delay. No command can therefore precede the delay, and a release
  * that does not know it stops as it does for another digest.
  *
+ * <p>A restored cluster adds {@link #RESTORING} too, and then grants nothing until {@link #onRestored}. Its snapshots
+ * carry that state in the digest, so an earlier release stops at them as well.
+ *
  * <p>Its state comes only from the log. Runs on the service thread.
  */
 public final class BootstrapTracker {
+    /** The bit above every grant delay that marks the bootstrap of a restored cluster. */
+    public static final int RESTORING = 1 << 30;
+
+    private static final long RESTORING_IN_DIGEST = 1L << BootstrapTimer.VALUE_BITS;
+
     private final BootstrapConfig config;
     private final SequencerCounters counters;
     private final long digest;
     private long timerId;
     private boolean isBootstrapped;
+    private boolean isRestoring;
 
     public BootstrapTracker(final BootstrapConfig config, final SequencerCounters counters) {
         this.config = config;
@@ -38,6 +47,21 @@ public final class BootstrapTracker {
     /** Returns the 62-bit digest of this node's configuration, which equals the cluster's after bootstrap. */
     public long digest() {
         return digest;
+    }
+
+    /** Returns the digest for a snapshot, which {@link #restore} takes. */
+    public long storedDigest() {
+        return isRestoring ? digest | RESTORING_IN_DIGEST : digest;
+    }
+
+    /** Returns whether the cluster takes the place of a lost one, and still lacks its rules or its token floor. */
+    public boolean isRestoring() {
+        return isRestoring;
+    }
+
+    /** Ends the state that {@link #isRestoring} reports. */
+    public void onRestored() {
+        setRestoring(false);
     }
 
     /** Proposes this node's configuration and the members' longest grant delay, unless the cluster is already bootstrapped. */
@@ -64,10 +88,12 @@ public final class BootstrapTracker {
             counters.onFoundingIgnored();
             return 0;
         }
-        final long delayMs = BootstrapTimer.value(firedId - digest);
+        final long value = BootstrapTimer.value(firedId - digest);
+        final long delayMs = value & ~RESTORING;
         if (delayMs > LeaseSettings.GRANT_DELAY_MAX_MS) {
             throw mismatchError();
         }
+        setRestoring(value != delayMs);
         markBootstrapped();
         // A later term may have scheduled this node's timer again.
         BootstrapTimer.cancel(cluster, timerId);
@@ -81,9 +107,10 @@ public final class BootstrapTracker {
      */
     public void restore(final boolean wasBootstrapped, final long storedDigest) {
         if (wasBootstrapped) {
-            if (storedDigest != digest) {
+            if ((storedDigest & ~RESTORING_IN_DIGEST) != digest) {
                 throw mismatchError();
             }
+            setRestoring(storedDigest != digest);
             markBootstrapped();
         }
     }
@@ -103,6 +130,11 @@ public final class BootstrapTracker {
                 "this node's settings differ from the cluster's bootstrap configuration: " + config
                         + "; use the same settings as the other nodes, or create a new cluster. To change the"
                         + " limits of an existing cluster, use fencegate limits");
+    }
+
+    private void setRestoring(final boolean value) {
+        isRestoring = value;
+        counters.onRestoring(value);
     }
 
     private void markBootstrapped() {

@@ -2,10 +2,13 @@ package io.fencegate.sequencer.counters;
 
 import io.fencegate.cluster.login.LoginCounters;
 import io.fencegate.cluster.maintenance.ServiceProgress;
+import io.fencegate.core.access.AccessTable;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.LeaseLimits;
+import io.fencegate.core.lease.command.LiveLimits;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -28,6 +31,9 @@ public final class SequencerCounters implements LoginCounters {
     private final AtomicInteger featureLevelOfAll = new AtomicInteger(1);
     private final AtomicLong grantDelayWantedMs = new AtomicLong();
     private final AtomicLong grantsWithheldMs = new AtomicLong();
+    private final AtomicBoolean isRestoring = new AtomicBoolean();
+    private final AtomicLong ttlLongestMs = new AtomicLong();
+    private final AtomicReference<OperatorState> operatorState = new AtomicReference<>();
     private final AtomicLong leaseEvents = new AtomicLong();
     private final AtomicLong bootstrapped = new AtomicLong();
     private final AtomicLong bootstrapsIgnored = new AtomicLong();
@@ -303,5 +309,41 @@ public final class SequencerCounters implements LoginCounters {
     /** Records for how much longer grants are withheld. */
     public void onGrantsWithheld(final long remainingMs) {
         grantsWithheldMs.lazySet(remainingMs);
+    }
+
+    /** Returns whether the cluster grants nothing, because its restore is unfinished. */
+    public boolean isRestoring() {
+        return isRestoring.get();
+    }
+
+    /** Records whether a restore is unfinished. */
+    public void onRestoring(final boolean value) {
+        isRestoring.set(value);
+    }
+
+    /** Returns the longest TTL of a lease since the previous call, in milliseconds, or 0. */
+    public long takeTtlLongestMs() {
+        return ttlLongestMs.getAndSet(0);
+    }
+
+    /** Records the TTL of a lease. */
+    public void onTtl(final long ttlMs) {
+        if (ttlMs > ttlLongestMs.get()) {
+            ttlLongestMs.set(ttlMs);
+        }
+    }
+
+    /** Returns the access rules and limits, or null before the service has started. */
+    public OperatorState operatorState() {
+        return operatorState.get();
+    }
+
+    /** Records the access rules and limits. It allocates only if they have changed. */
+    public void onOperatorState(final AccessTable access, final LiveLimits live) {
+        final OperatorState last = operatorState.get();
+        if (last == null || last.accessRevision() != access.revision() || last.limitsRevision() != live.revision()) {
+            operatorState.set(
+                    new OperatorState(access.revision(), List.copyOf(access.rules()), live.revision(), live.current()));
+        }
     }
 }

@@ -87,7 +87,9 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onAcquire(final DecodedCommand command) {
-        if (tryStart(command)) {
+        if (bootstrap.isRestoring()) {
+            responses.onRefused(session, command.clientId(), command.requestId(), LeaseVerdict.NOT_FOUNDED);
+        } else if (tryStart(command)) {
             table.acquire(command, logTimeMs);
             responses.onCommandEnd();
         }
@@ -133,6 +135,10 @@ final class CommandProcessor implements LeaseCommandHandler {
             final CachedCommandKind kind =
                     isOperatorCommand ? CachedCommandKind.SET_FLOOR : CachedCommandKind.RAISE_FLOOR;
             table.raiseFloor(kind, command, isOperatorCommand || hasValidProof(command), logTimeMs);
+            // Only the operator is admitted during a restore, whose last step this is.
+            if (bootstrap.isRestoring() && isOperatorCommand && journals.areTokensAboveFloors()) {
+                bootstrap.onRestored();
+            }
             responses.onCommandEnd();
         }
     }
@@ -328,10 +334,12 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     /**
      * Refuses a command before bootstrap, when the limits are not yet agreed. Also refuses a client ID that belongs to
-     * another principal, before that client's responses could be routed to this session.
+     * another principal, before that client's responses could be routed to this session. During a restore
+     * only operators are admitted, because the others' rights may still be missing.
      */
     private boolean isAdmitted(final long clientId, final long requestId) {
-        if (!bootstrap.isBootstrapped()) {
+        if (!bootstrap.isBootstrapped()
+                || bootstrap.isRestoring() && !table.access().mayOperate(principal)) {
             responses.onRefused(session, clientId, requestId, LeaseVerdict.NOT_FOUNDED);
             return false;
         }

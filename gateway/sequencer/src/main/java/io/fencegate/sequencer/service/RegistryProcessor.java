@@ -81,6 +81,12 @@ final class RegistryProcessor {
         }
     }
 
+    /** Returns whether a journal is registered, and the next token is above the floors of all. */
+    boolean areTokensAboveFloors() {
+        return !registry.entries().isEmpty()
+                && registry.entries().stream().allMatch(journal -> tokens.peek() > journal.floor());
+    }
+
     /** Every server checks in about once a second, so a refusal is not counted among those of lease requests. */
     void checkIn(
             final ClientSession session,

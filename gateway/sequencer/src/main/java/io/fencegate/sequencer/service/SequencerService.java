@@ -342,6 +342,8 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
                 table.watchesPerSession(),
                 table.access().rules().size());
         counters.onLimits(table.limits().current());
+        counters.onOperatorState(table.access(), table.limits());
+        counters.onTtl(table.takeTtlLongestMs());
         counters.onGrantsWithheld(table.withheldMs(clock.logTimeMs()));
         return mirror.poll();
     }
@@ -371,7 +373,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private void writeState(final RecordSink sink, final long logPosition, final long base, final long retiredFor) {
         final SnapshotPublisher snapshot = new SnapshotPublisher(sink);
         snapshot.begin(logPosition, timer.timerId(), timer.isRunning());
-        snapshot.bootstrap(bootstrap.isBootstrapped(), bootstrap.digest());
+        snapshot.bootstrap(bootstrap.isBootstrapped(), bootstrap.storedDigest());
         snapshot.keys(keys.live());
         state().visit(snapshot);
         routes.forEach(snapshot::onRoute);
