@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -43,6 +44,7 @@ public final class JournalBackup {
     private final Backups backups;
     private final Consumer<String> progress;
     private final UnaryOperator<List<String>> sequencerRules;
+    private final UnaryOperator<List<String>> clusterLines;
     private final FileCopy copier;
     private long previousPosition;
     private long journalId;
@@ -60,8 +62,10 @@ public final class JournalBackup {
             final Path source,
             final Path target,
             final UnaryOperator<List<String>> sequencerRules,
+            final UnaryOperator<List<String>> clusterLines,
             final Consumer<String> progress) {
         this.sequencerRules = sequencerRules;
+        this.clusterLines = clusterLines;
         this.source = source;
         this.progress = progress;
         backups = new Backups(target);
@@ -100,7 +104,28 @@ public final class JournalBackup {
             final UnaryOperator<List<String>> sequencerRules,
             final Consumer<String> progress)
             throws IOException {
-        return new JournalBackup(source, target, sequencerRules, progress).run();
+        return run(source, target, sequencerRules, previous -> List.of(), progress);
+    }
+
+    /**
+     * Like {@link #run(Path, Path, UnaryOperator, Consumer)}, and stores what the restore of a cluster needs.
+     *
+     * @param source the journal
+     * @param target a directory of this journal's backups, or a new or empty one
+     * @param sequencerRules gets the lines of the newest backup that has any, and returns those to store
+     * @param clusterLines does the same for {@link Manifest#cluster}
+     * @param progress receives a description of the current step
+     * @return the backup
+     * @throws IOException if reading or writing fails
+     */
+    public static Result run(
+            final Path source,
+            final Path target,
+            final UnaryOperator<List<String>> sequencerRules,
+            final UnaryOperator<List<String>> clusterLines,
+            final Consumer<String> progress)
+            throws IOException {
+        return new JournalBackup(source, target, sequencerRules, clusterLines, progress).run();
     }
 
     /**
@@ -223,12 +248,12 @@ public final class JournalBackup {
         }
     }
 
-    /** The newest backups may be damaged, or made by a release that does not store the rules. */
-    private List<String> previousRules() throws IOException {
+    /** The newest backups may be damaged, or made by a release that does not store such lines. */
+    private List<String> previous(final Function<Manifest, List<String>> kind) throws IOException {
         for (final Path backup :
                 backups.newestFirst().stream().limit(RULES_LOOKBACK_MAX).toList()) {
             try {
-                final List<String> lines = Manifest.read(backup).sequencer();
+                final List<String> lines = kind.apply(Manifest.read(backup));
                 if (!lines.isEmpty()) {
                     return lines;
                 }
@@ -286,8 +311,9 @@ public final class JournalBackup {
                 journalId,
                 end.position(),
                 files.files(),
-                sequencerRules.apply(previousRules()),
-                System.currentTimeMillis());
+                sequencerRules.apply(previous(Manifest::sequencer)),
+                System.currentTimeMillis(),
+                clusterLines.apply(previous(Manifest::cluster)));
         requireNotOlder(manifest.position());
         progress.accept("verifying the backup: position=" + manifest.position());
         verify(journal, manifest.position(), source);

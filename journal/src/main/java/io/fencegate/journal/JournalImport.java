@@ -80,6 +80,19 @@ public final class JournalImport {
     }
 
     /**
+     * Like {@link #run}, but leaves the source as it is, so the caller must keep that from serving. After an
+     * interruption, delete the target's parent.
+     *
+     * @param source the journal directory of a single gateway, or of a surviving member
+     * @param target the member's journal, which must not exist yet
+     * @param floor the token floor
+     * @return the report of verifying the copy
+     */
+    public static JournalReport copy(final Path source, final JournalConfig target, final Floor floor) {
+        return new JournalImport(source, target, step -> {}).copy(floor);
+    }
+
+    /**
      * Looks for an import that is running or was interrupted.
      *
      * @param journal a member's journal directory
@@ -111,6 +124,24 @@ public final class JournalImport {
             return report;
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot import the journal: source=" + source + " target=" + target, e);
+        } finally {
+            lock.close();
+        }
+    }
+
+    private JournalReport copy(final Floor floor) {
+        JournalRole.requireNoBackup(source);
+        final WriterLock lock = WriterLock.acquire(new JournalDirectory(source));
+        try {
+            new JournalDirectory(staging).make();
+            final JournalReport report = copyAndVerify(floor);
+            JournalRole.IMPORTED.store(staging);
+            StoredPartition.copy(source, target);
+            Files.move(staging, target, StandardCopyOption.ATOMIC_MOVE);
+            JournalDirectory.sync(target.toAbsolutePath().getParent());
+            return report;
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot copy the journal: source=" + source + " target=" + target, e);
         } finally {
             lock.close();
         }
@@ -172,25 +203,28 @@ public final class JournalImport {
         new JournalDirectory(staging).make();
         writeId(source, id);
         onStep.accept(Step.STARTED);
+        final JournalReport report = copyAndVerify(floor);
+        onStep.accept(Step.VERIFIED);
+        writeId(staging, id);
+        JournalRole.IMPORTED.store(staging);
+        onStep.accept(Step.STAGED);
+        return report;
+    }
+
+    private JournalReport copyAndVerify(final Floor floor) throws IOException {
         copyWithoutRetention();
         onStep.accept(Step.COPIED);
-        final JournalReport report;
         try {
             // Removes a torn tail, and ends the journal with a complete, synced generation that members can continue.
             Journal.open(config, floor.isTold() ? floor : Floor.NONE, new IgnoredResources())
                     .close();
-            report = verify(staging);
+            return verify(staging);
         } catch (final JournalCorruptException damaged) {
             throw new JournalCorruptException(
                     damaged.file().replace(staging.toString(), source.toString()),
                     damaged.position(),
                     damaged.reason());
         }
-        onStep.accept(Step.VERIFIED);
-        writeId(staging, id);
-        JournalRole.IMPORTED.store(staging);
-        onStep.accept(Step.STAGED);
-        return report;
     }
 
     /** The writer lock does not exclude {@code journal retain}, which replaces files. */

@@ -187,7 +187,8 @@ class BackupTest {
         final Manifest made = Manifest.read(backup);
         final long earlierMs = made.timeMs() - TimeUnit.HOURS.toMillis(3);
         Files.delete(backup.resolve("manifest"));
-        new Manifest(made.journalId(), made.position(), made.files(), made.sequencer(), earlierMs).write(backup);
+        new Manifest(made.journalId(), made.position(), made.files(), made.sequencer(), earlierMs, made.cluster())
+                .write(backup);
 
         assertEquals(first + 2, stepOf(restoreWithoutSequencer("", "second")));
     }

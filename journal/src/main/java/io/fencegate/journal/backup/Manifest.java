@@ -20,8 +20,16 @@ import java.util.zip.CRC32C;
  * @param files by path within the journal
  * @param sequencer the sequencer's rules as lines of printable ASCII, which releases that do not know them skip
  * @param timeMs when the backup was made, since the Unix epoch; 0 if its release did not record that
+ * @param cluster further lines for the restore of a cluster. Earlier releases skip these, but refuse the sequencer's
+ *     rules if one of those is new to them.
  */
-public record Manifest(long journalId, long position, Map<String, Content> files, List<String> sequencer, long timeMs) {
+public record Manifest(
+        long journalId,
+        long position,
+        Map<String, Content> files,
+        List<String> sequencer,
+        long timeMs,
+        List<String> cluster) {
     static final String FILE_NAME = "manifest";
 
     /** Enough for 200,000 segments. */
@@ -35,6 +43,7 @@ public record Manifest(long journalId, long position, Map<String, Content> files
             Pattern.compile("(?m)^file ([0-9a-f]{8}) (\\d{1,18}) (\\w[\\w.-]*(?:/\\w[\\w.-]*){0,8})$");
     private static final Pattern TIME = Pattern.compile("(?m)^time (\\d{1,18})$");
     private static final Pattern SEQUENCER = Pattern.compile("(?m)^sequencer ([ -~]+)$");
+    private static final Pattern CLUSTER = Pattern.compile("(?m)^cluster ([ -~]+)$");
 
     /** A file's length in bytes and its CRC-32C. */
     public record Content(long length, int crc) {}
@@ -74,7 +83,8 @@ public record Manifest(long journalId, long position, Map<String, Content> files
                 Long.parseLong(head.group(2)),
                 files,
                 SEQUENCER.matcher(body).results().map(line -> line.group(1)).toList(),
-                time.find() ? Long.parseLong(time.group(1)) : 0);
+                time.find() ? Long.parseLong(time.group(1)) : 0,
+                CLUSTER.matcher(body).results().map(line -> line.group(1)).toList());
     }
 
     /** Returns whether a directory has a file that starts like a manifest, even if the rest is damaged. */
@@ -98,6 +108,7 @@ public record Manifest(long journalId, long position, Map<String, Content> files
         files.forEach((path, content) ->
                 body.append("file " + HEX.toHexDigits(content.crc) + " " + content.length + " " + path + "\n"));
         sequencer.forEach(line -> body.append("sequencer " + line + "\n"));
+        cluster.forEach(line -> body.append("cluster " + line + "\n"));
         final String text = withChecksum(body.toString());
         if (text.length() > LENGTH_MAX) {
             throw new IOException(tooLong(text.length()) + "; let retention remove segments");

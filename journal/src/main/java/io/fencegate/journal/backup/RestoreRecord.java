@@ -11,7 +11,8 @@ import java.util.zip.CRC32C;
  * since the backup was made. Every backup of a series has its own, so any of them can be copied or deleted.
  */
 public final class RestoreRecord {
-    static final String FILE_NAME = "restored";
+    /** The file's name. A surviving data directory gets it too, when a cluster is restored from it. */
+    public static final String FILE_NAME = "restored";
 
     private static final int LENGTH_MAX = 64;
     private static final long DAMAGED = -1;

@@ -11,6 +11,9 @@ import io.fencegate.assembly.output.FailureText;
 import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.Progress;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.registry.NewFloor;
+import io.fencegate.assembly.restore.RestoreInfo;
+import io.fencegate.assembly.restore.SequencerRules;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalTrimmedException;
@@ -23,8 +26,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -54,6 +59,9 @@ public final class BackupCommand extends ClientCommand {
     private static final String UNCHANGED = "; no backup was added, and earlier ones are unchanged";
     private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(15);
 
+    /** Within this time, a running host records the TTL of a lease. */
+    private static final long RECORDING_MS = 1500;
+
     /** From a partition's member's journal up to the data directory. */
     private static final int DEPTH_MAX = 5;
 
@@ -74,6 +82,7 @@ public final class BackupCommand extends ClientCommand {
             description = "Fail, instead of warning, if acknowledged writes may be missing.")
     private boolean isCompleteRequired;
 
+    private final long startedNs = System.nanoTime();
     private SequencerRules current;
 
     public BackupCommand(final Terminal terminal) {
@@ -170,9 +179,28 @@ public final class BackupCommand extends ClientCommand {
                                         + (warning.isEmpty() ? "" : " complete=false"));
     }
 
+    /** The previous backup may know TTLs from before this host was replaced. */
+    private List<String> clusterLines(final Path journal, final List<String> previous) {
+        final Path home = RestoreInfo.homeOf(journal);
+        try {
+            if (!RestoreInfo.read(home).equals(RestoreInfo.NONE) && Files.exists(DataDirectory.endpointsFile(home))) {
+                NewFloor.pause(RECORDING_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNs));
+            }
+            final RestoreInfo own = RestoreInfo.read(home);
+            return (own.ttlsMs().isEmpty()
+                            ? own
+                            : own.withTtls(RestoreInfo.parse(previous).ttlsMs()))
+                    .clusterLines();
+        } catch (final IOException unusable) {
+            terminal().printNotice("warning: the backup lacks the TTLs in use: " + FailureText.describe(unusable));
+            return List.of();
+        }
+    }
+
     private JournalBackup.Result backUp(final Path journal, final RulesBackup rules) {
         try (Progress progress = Progress.start(terminal(), "reading the journal: dir=" + journal)) {
-            return JournalBackup.run(journal, target, rules::choose, progress::update);
+            return JournalBackup.run(
+                    journal, target, rules::choose, previous -> clusterLines(journal, previous), progress::update);
         } catch (final UnusableDirectoryException | JournalForeignException | JournalTrimmedException unusable) {
             throw new CommandException(ExitCode.USAGE, unusable.getMessage() + UNCHANGED);
         } catch (final IOException | UncheckedIOException failed) {

@@ -17,6 +17,7 @@ import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.registry.BackupHistory;
 import io.fencegate.assembly.registry.NewFloor;
 import io.fencegate.assembly.registry.StoredJournal;
+import io.fencegate.assembly.restore.RulesChange;
 import io.fencegate.assembly.role.StoppedSequencer;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.checkin.TokenFloors;
@@ -158,7 +159,7 @@ public final class RestoreCommand extends ClientCommand {
             printResult(
                     restore,
                     journal.directory(),
-                    isDrill ? RulesRestore.Result.NONE : rules.runAfterJournal(restore.backup()));
+                    isDrill ? RulesChange.Result.NONE : rules.runAfterJournal(restore.backup()));
             return ExitCode.DONE.code();
         } catch (final FloorMissingException tooLow) {
             throw new CommandException(
@@ -250,7 +251,7 @@ public final class RestoreCommand extends ClientCommand {
         }
     }
 
-    private void printResult(final JournalRestore restore, final Path journal, final RulesRestore.Result rules) {
+    private void printResult(final JournalRestore restore, final Path journal, final RulesChange.Result rules) {
         terminal()
                 .print(
                         json()

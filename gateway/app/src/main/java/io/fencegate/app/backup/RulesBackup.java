@@ -1,5 +1,6 @@
 package io.fencegate.app.backup;
 
+import io.fencegate.assembly.restore.SequencerRules;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -9,12 +9,12 @@ import io.fencegate.assembly.output.FailureText;
 import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.restore.RulesChange;
+import io.fencegate.assembly.restore.RulesChange.Outcome;
+import io.fencegate.assembly.restore.RulesChange.Result;
+import io.fencegate.assembly.restore.SequencerRules;
 import io.fencegate.assembly.role.StoppedSequencer;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.client.session.lease.SequencerLimits;
-import io.fencegate.core.access.AccessRule;
-import io.fencegate.core.access.Right;
-import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.journal.backup.Backups;
 import io.fencegate.journal.backup.Manifest;
 import io.fencegate.journal.recovery.JournalCorruptException;
@@ -22,14 +22,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Puts a backup's access rules and limits into a sequencer in which they were never changed. Every change names the
- * revision that it has read, so a concurrent one is never overwritten.
+ * Puts a backup's access rules and limits into a sequencer in which they were never changed.
  *
  * <p>Runs on the main thread.
  */
@@ -45,38 +43,6 @@ final class RulesRestore {
     @FunctionalInterface
     interface Connector {
         Result run(Configuration settings, BiFunction<FencegateClient, String, Result> action);
-    }
-
-    /** What happened to the access rules, or to the limits. */
-    enum Outcome {
-        /** The backup has none. */
-        NONE,
-        /** The sequencer got the backup's. */
-        RESTORED,
-        /** The sequencer had the backup's already. */
-        SAME,
-        /** The sequencer has others, and keeps them. */
-        KEPT,
-        /** The sequencer did not respond, or refused. */
-        FAILED;
-
-        String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
-
-    /** The outcome of a restore. */
-    record Result(Outcome access, Outcome limits) {
-        static final Result NONE = new Result(Outcome.NONE, Outcome.NONE);
-
-        JsonObject putInto(final JsonObject json) {
-            return json.put("accessRules", access.label()).put("limits", limits.label());
-        }
-
-        /** Returns the fields to append to a line; none if the backup has nothing for the sequencer. */
-        String text() {
-            return equals(NONE) ? "" : " accessRules=" + access.label() + " limits=" + limits.label();
-        }
     }
 
     RulesRestore(
@@ -136,11 +102,12 @@ final class RulesRestore {
                 isJson
                         ? result.putInto(json).toString()
                         : "RULES backup=" + backup + " savedAt=" + saved.savedAt() + " accessRules="
-                                + result.access.label() + " limits=" + result.limits.label());
-        if (result.access != Outcome.KEPT && result.limits != Outcome.KEPT) {
+                                + result.access().label() + " limits="
+                                + result.limits().label());
+        if (result.access() != Outcome.KEPT && result.limits() != Outcome.KEPT) {
             return ExitCode.DONE.code();
         }
-        terminal.printError("the sequencer keeps its " + (result.access == Outcome.KEPT ? "access rules" : "limits")
+        terminal.printError("the sequencer keeps its " + (result.access() == Outcome.KEPT ? "access rules" : "limits")
                 + ", which were set since it was built and differ from the backup's; those are listed in "
                 + backup.resolve("manifest") + "; make changes with fencegate sequencer access and limits");
         return ExitCode.REFUSED.code();
@@ -159,61 +126,9 @@ final class RulesRestore {
         try (Components components = new Components(() -> false)) {
             return connector.run(
                     isStopped ? StoppedSequencer.launch(settings, directory, terminal, components) : client,
-                    (sequencer, principal) -> {
-                        final AccessPlan plan = new AccessPlan(
-                                saved.access().rules(), sequencer.access().rules(), principal);
-                        final Outcome access = restoreAccess(sequencer, plan, mayResume);
-                        return new Result(access, restoreLimits(sequencer, saved.limits()));
-                    });
+                    (sequencer, principal) ->
+                            new RulesChange(sequencer, principal, terminal::printNotice).apply(saved, mayResume));
         }
-    }
-
-    private Outcome restoreAccess(final FencegateClient client, final AccessPlan plan, final boolean mayResume) {
-        if (plan.saved().isEmpty()) {
-            return Outcome.NONE;
-        }
-        if (plan.isSame()) {
-            return Outcome.SAME;
-        }
-        if (!SequencerRules.isInitial(plan.live()) && !(mayResume && plan.isPartlyApplied())) {
-            return Outcome.KEPT;
-        }
-        if (!plan.keepsOperator()) {
-            throw new CommandException(
-                    ExitCode.REFUSED,
-                    "the rules would lock this login out; give the sequencer its sequencer.credentials.file, and pass"
-                            + " --credentials of one of the backup's operators: "
-                            + plan.saved().stream()
-                                    .filter(rule -> Right.OPERATE.isIn(rule.rights()))
-                                    .map(AccessRule::principal)
-                                    .toList());
-        }
-        long revision = plan.live().revision();
-        for (final AccessRule rule : plan.additions()) {
-            revision = client.access().allow(rule, revision);
-        }
-        if (plan.removal().isPresent()) {
-            revision = client.access().forbid(plan.removal().get(), revision);
-        }
-        if (plan.hasNewOperator()) {
-            terminal.printNotice("the sequencer's operator keeps all rights, although it is no operator in the backup:"
-                    + " principal=" + plan.principal() + "; to remove them, use: fencegate sequencer access forbid");
-        }
-        return revision == plan.live().revision() ? Outcome.SAME : Outcome.RESTORED;
-    }
-
-    private static Outcome restoreLimits(final FencegateClient client, final Map<LeaseLimit, Long> saved) {
-        if (saved.isEmpty()) {
-            return Outcome.NONE;
-        }
-        final SequencerLimits live = client.limits().now();
-        final Map<LeaseLimit, Long> wanted =
-                LeaseLimit.all(limit -> saved.getOrDefault(limit, live.values().get(limit)));
-        if (live.revision() > 0) {
-            return live.values().equals(wanted) ? Outcome.SAME : Outcome.KEPT;
-        }
-        client.limits().change(new SequencerLimits(live.revision(), wanted));
-        return Outcome.RESTORED;
     }
 
     private static Path choose(final Path source) {

@@ -17,13 +17,18 @@ import io.fencegate.assembly.init.Creation;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.process.DataDisk;
+import io.fencegate.assembly.registry.Site;
+import io.fencegate.assembly.restore.FloorReport;
+import io.fencegate.assembly.restore.OldHostCheck;
 import io.fencegate.assembly.role.OwnAddress;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusReport;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,6 +74,7 @@ public final class HostCommand extends ServerCommand {
     private CheckWaitOption checkWait;
 
     private int node;
+    private FloorReport floor;
     private volatile HostServer server;
 
     public HostCommand(final Terminal terminal) {
@@ -86,6 +92,7 @@ public final class HostCommand extends ServerCommand {
 
     @Override
     protected Configuration withDefaults(final Configuration given, final Path directory) {
+        floor = new FloorReport(directory);
         final Optional<HostSlot> stored = new HostFiles(directory).slot();
         final Configuration configuration = stored.map(
                         slot -> ClusterSettings.withHosts(given, slot.list().members()))
@@ -127,13 +134,22 @@ public final class HostCommand extends ServerCommand {
 
     @Override
     Map<String, String> statusFields() {
-        return server == null ? Map.of() : server.statusFields();
+        final Map<String, String> fields = new HashMap<>(server == null ? Map.of() : server.statusFields());
+        floor.putInto(fields);
+        return fields;
     }
 
     @Override
     protected ServerEndpoints launch(
             final Configuration configuration, final Path directory, final Components components) {
         final List<String> members = configuration.get(Settings.SEQUENCER_MEMBERS);
+        OldHostCheck.start(
+                new Site(configuration, directory, OptionalInt.of(node)),
+                () -> new HostFiles(directory)
+                        .slot()
+                        .map(slot -> slot.list().members())
+                        .orElse(members),
+                components);
         final List<StatusReport> others = HostChecks.askOthers(members, node);
         if (new HostFiles(directory).slot().isEmpty()) {
             HostChecks.requireSameOrder(members, others);

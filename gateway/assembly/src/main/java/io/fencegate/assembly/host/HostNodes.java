@@ -11,6 +11,7 @@ import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ServerLog;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.registry.Site;
+import io.fencegate.assembly.restore.RestoreInfoWriter;
 import io.fencegate.assembly.role.GatewayMembers;
 import io.fencegate.assembly.role.OwnAddress;
 import io.fencegate.assembly.role.Sequencers;
@@ -183,7 +184,7 @@ final class HostNodes implements AutoCloseable {
                 DataDirectory.sequencer(directory),
                 keys.<SealKey.Source>map(file -> file::all).orElseGet(SealKey.Source::of),
                 admission,
-                new Sequencers.Joining(creation::obstacle, addresses.ofSequencer()),
+                new Sequencers.Joining(creation, addresses.ofSequencer()),
                 components);
 
         // 3. Do the work of init. Only the operator's request creates a journal, whatever clients have done so far.
@@ -204,6 +205,8 @@ final class HostNodes implements AutoCloseable {
         Sequencers.awaitReady(sequencer, settings, components);
         Admissions.report(admission, setup.terminal());
         creation.complete();
+        RestoreInfoWriter.start(
+                directory, () -> configuration.get(Settings.SEQUENCER_MEMBERS), sequencer::counters, components);
 
         // 5. Publish the endpoints, and free the disk.
         components.add(HostEndpoints.publish(settings, directory));
@@ -228,6 +231,7 @@ final class HostNodes implements AutoCloseable {
     }
 
     private void initialize(final Site site, final Creation creation) {
+        creation.finishRestore(sequencer, setup.terminal(), components);
         if (node == 0 && !site.stored().exists()) {
             Sequencers.awaitReady(sequencer, site.configuration(), components);
         }

@@ -5,11 +5,17 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.registry.Site;
+import io.fencegate.assembly.restore.RestoreRequest;
+import io.fencegate.assembly.role.Sequencers;
 import io.fencegate.cluster.LateAdvice;
 import io.fencegate.cluster.membership.DirectoryState;
 import io.fencegate.cluster.membership.Membership;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.sequencer.SequencerNode;
+import io.fencegate.sequencer.bootstrap.BootstrapPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,28 +24,34 @@ import java.util.OptionalInt;
 /**
  * The operator's request for a new cluster, which is the file {@code create.requested} in the data directory of the first
  * host. Without it that host lets no sequencer form, and creates no journal. A cluster needs all its hosts to form, so
- * empty directories never pass for a new one.
+ * empty directories never pass for a new one. A {@link RestoreRequest} on any host takes the place of that file.
  *
  * <p>Thread-safe.
  */
-public final class Creation {
+public final class Creation implements BootstrapPolicy {
     private static final String NAME = "create.requested";
     private static final String NO_LOG =
             "has a gateway's data but no sequencer log, which it copies from the other hosts";
     private static final String REBUILD_ADVICE =
             ". Start them. If a majority has lost theirs, see \"Restore a cluster\" in"
                     + " docs/operate/recovery.md, and run fencegate server restore";
+    private static final long UNKNOWN = Long.MIN_VALUE;
 
     private final Configuration configuration;
     private final Path directory;
     private final int node;
     private final LateAdvice wait = new LateAdvice();
+    private final RestoreRequest restore;
+    private volatile long ownDelayMs;
+    private volatile long delayOfAllMs = UNKNOWN;
 
-    /** Refers to the request in a host's data directory, without reading it. Only that of host 0 counts. */
+    /** Refers to the requests in a host's data directory. Only host 0 may ask for an empty cluster. */
     public Creation(final Configuration configuration, final Path directory, final int node) {
         this.node = node;
         this.configuration = configuration;
         this.directory = directory;
+        restore = new RestoreRequest(site());
+        ownDelayMs = restore.delayMs(this::isMember);
     }
 
     /**
@@ -49,6 +61,12 @@ public final class Creation {
      */
     public void request() {
         site().requireValid();
+        if (restore.hasBegun()) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    "this host is being restored: dir=" + directory
+                            + "; server restore takes the place of server create");
+        }
         if (isMember()) {
             throw new CommandException(
                     ExitCode.REFUSED,
@@ -74,6 +92,15 @@ public final class Creation {
 
     /** Returns why no new sequencer may form now, as the end of a sentence about the node, or an empty string. */
     public String obstacle() {
+        if (ownDelayMs != NO_RESTORE) {
+            return "";
+        }
+        if (delayOfAllMs >= 0) {
+            return hasServed() || isRequested()
+                    ? "keeps the restored cluster from forming, because this host has data or was declared new: stop"
+                            + " it, move " + directory + " away, and start it again"
+                    : "";
+        }
         if (lacksGrantDelay()) {
             return wait.appendTo(NO_LOG, REBUILD_ADVICE);
         }
@@ -86,6 +113,38 @@ public final class Creation {
                                 + " lost its data, see \"Restore a cluster\" in docs/operate/recovery.md");
     }
 
+    @Override
+    public String get() {
+        return obstacle();
+    }
+
+    @Override
+    public long restoreDelayMs() {
+        return ownDelayMs;
+    }
+
+    @Override
+    public void onRestoreDelayOfAll(final long delayMs) {
+        if (delayMs != delayOfAllMs) {
+            restore.join(delayMs);
+            delayOfAllMs = delayMs;
+        }
+    }
+
+    /** If this host was restored, waits for the new sequencer, and gives it the rules and the token floor. */
+    public void finishRestore(final SequencerNode sequencer, final Terminal terminal, final Components components) {
+        if (restore.exists()) {
+            terminal.printNotice(
+                    "this host was restored; the cluster forms once all others run with empty directories");
+            Sequencers.awaitReady(sequencer, configuration, components);
+            try {
+                restore.complete(sequencer.counters().isRestoring(), terminal);
+            } catch (final CommandException refused) {
+                throw StartChecks.atStart(refused);
+            }
+        }
+    }
+
     /** Returns whether the host is to create the journal of a gateway that is known to be new. */
     public boolean createsJournal() {
         return node == 0 && isRequested() && !hasServed();
@@ -93,6 +152,8 @@ public final class Creation {
 
     /** Removes the request, once the host belongs to a cluster. */
     public void complete() {
+        ownDelayMs = NO_RESTORE;
+        restore.join(NO_RESTORE);
         try {
             if (Files.deleteIfExists(directory.resolve(NAME))) {
                 JournalDirectory.sync(directory);

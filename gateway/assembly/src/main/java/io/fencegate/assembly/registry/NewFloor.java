@@ -88,6 +88,21 @@ public final class NewFloor {
         final StoredJournal stored = StoredJournal.in(journal);
         final FloorEvidence evidence = evidenceOfBackup(stored, journal, terminal);
         terminal.printNotice(ESTIMATE + BOUND);
+        return boundAbove(evidence);
+    }
+
+    /**
+     * Returns a floor for a cluster that was lost with its sequencer.
+     *
+     * @param survivors the journal that is restored, and any other that is left
+     * @param history of the backup or the data directory that has this journal
+     */
+    public static Floor ofLostCluster(
+            final List<StoredJournal> survivors, final BackupHistory history, final boolean isBackup) {
+        return boundAbove(evidenceOf(survivors, history.tokenLater(), isBackup ? history.timeMs() : 0));
+    }
+
+    private static Floor boundAbove(final FloorEvidence evidence) {
         return new Floor(requireReachable(BoundFloor.above(evidence.estimate(), new SecureRandom().nextLong())));
     }
 

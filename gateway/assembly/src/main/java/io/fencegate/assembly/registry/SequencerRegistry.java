@@ -138,6 +138,11 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
         new BoundSealCheck().require(endpoints);
     }
 
+    /** Runs an action with the sequencer's client, and again if that gets no response. It throws as other calls do. */
+    public <T> T withClient(final Function<FencegateClient, T> action, final Duration wait) {
+        return call(registry -> action.apply(client), wait);
+    }
+
     /** Keeps the session alive. Call it every {@link #KEEP_ALIVE_MS} between requests. */
     public void keepAlive() {
         if (holdsFixedPort || System.nanoTime() - polledNs > UNPOLLED_NS_MAX) {

@@ -1,4 +1,4 @@
-package io.fencegate.app.backup;
+package io.fencegate.assembly.restore;
 
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.lease.AccessRules;
@@ -25,9 +25,9 @@ import java.util.Map;
  * @param access the access rules and their revision
  * @param limits empty if they were never changed
  */
-record SequencerRules(Instant savedAt, AccessRules access, Map<LeaseLimit, Long> limits) {
+public record SequencerRules(Instant savedAt, AccessRules access, Map<LeaseLimit, Long> limits) {
     /** Reads the rules from a sequencer, which needs the right {@code operate}. */
-    static SequencerRules read(final FencegateClient client) {
+    public static SequencerRules read(final FencegateClient client) {
         final AccessRules access = client.access().rules();
         final SequencerLimits limits = client.limits().now();
         return new SequencerRules(
@@ -41,7 +41,7 @@ record SequencerRules(Instant savedAt, AccessRules access, Map<LeaseLimit, Long>
      *
      * @throws IllegalArgumentException if a line is invalid or of a newer release
      */
-    static SequencerRules parse(final List<String> lines) {
+    public static SequencerRules parse(final List<String> lines) {
         final List<AccessRule> access = new ArrayList<>();
         final Map<LeaseLimit, Long> limits = new EnumMap<>(LeaseLimit.class);
         Instant savedAt = Instant.EPOCH;
@@ -65,17 +65,17 @@ record SequencerRules(Instant savedAt, AccessRules access, Map<LeaseLimit, Long>
     }
 
     /** Returns whether a sequencer's rules are as in a new one: none, or the one that {@code sequencer.operator} creates. */
-    static boolean isInitial(final AccessRules access) {
+    public static boolean isInitial(final AccessRules access) {
         return access.revision() <= 1 && access.rules().stream().allMatch(rule -> rule.rights() == Right.ALL);
     }
 
     /** Returns whether nothing was ever set, so that there is nothing to restore. */
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return access.rules().isEmpty() && limits.isEmpty();
     }
 
     /** Returns lines of printable ASCII, for a manifest. */
-    List<String> lines() {
+    public List<String> lines() {
         final List<String> lines =
                 new ArrayList<>(List.of("savedAt " + savedAt, "accessRevision " + access.revision()));
         limits.forEach((limit, value) -> lines.add("limit " + limit.label() + " " + value));

@@ -1,4 +1,4 @@
-package io.fencegate.app.backup;
+package io.fencegate.assembly.restore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

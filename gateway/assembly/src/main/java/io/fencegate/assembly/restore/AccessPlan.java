@@ -1,4 +1,4 @@
-package io.fencegate.app.backup;
+package io.fencegate.assembly.restore;
 
 import io.fencegate.client.lease.AccessRules;
 import io.fencegate.core.access.AccessRule;

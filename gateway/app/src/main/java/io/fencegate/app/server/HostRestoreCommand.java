@@ -1,0 +1,147 @@
+package io.fencegate.app.server;
+
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.request.Durations;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.restore.ClusterRestore;
+import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.codecs.text.NameText;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code fencegate server restore}: lets a new cluster form with the data of a lost one. */
+@Command(
+        name = "restore",
+        description = {
+            "Restore a lost cluster; run once, on one host, in place of create.",
+            "Copies and verifies the journal, and sets a token floor, so that no earlier ticket is accepted again. The"
+                    + " host's old data is set aside. Then start all hosts, the others with empty directories. The"
+                    + " cluster gets the old access rules and limits, and grants nothing until the old leases have"
+                    + " ended. It may have other hosts, and another size. If the command is interrupted, run it again."
+        },
+        footer = {
+            "",
+            "Examples, from a backup and from this host's own data:",
+            "  $ fencegate server restore /backup/fencegate --members a,b,c --secret cluster.secret",
+            "  $ fencegate server restore /srv/fg --dir /srv/fg --config fencegate.properties",
+            "",
+            "Exit codes: 0 restored; 1 a host of the old cluster is running; 2 invalid usage or configuration, no"
+                    + " backup or journal, a directory is in use, or the disk is full; 4 the source is damaged."
+        })
+public final class HostRestoreCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Mixin
+    private ConfigurationOptions options;
+
+    @Mixin
+    private ClusterOptions cluster;
+
+    @Mixin
+    private OwnHost host;
+
+    @Parameters(
+            paramLabel = "SOURCE",
+            description = "The TARGET of fencegate backup for the newest backup, one backup, or the data directory of a"
+                    + " surviving host, which may be --dir.")
+    private Path source;
+
+    @Option(
+            names = "--grant-delay",
+            paramLabel = "TIME",
+            description = "How long the cluster grants nothing. Default: a little more than the longest TTL that SOURCE"
+                    + " has recorded, or than 24h if it has no record.")
+    private String grantDelay;
+
+    public HostRestoreCommand(final Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        return options.run(terminal, output.json(), cluster.flags(), this::execute);
+    }
+
+    private int execute(final Configuration configuration) {
+        final OptionalLong given = grantDelay == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(Durations.read("--grant-delay", grantDelay, 0).toMillis());
+        if (Settings.heldFeatureLevel(configuration).isPresent()) {
+            throw new ConfigurationException(
+                    "remove sequencer.feature.level on all hosts: a restored cluster cannot go back to an earlier release");
+        }
+        final int node = host.index(configuration, terminal);
+        SealKeyFile.configured(configuration)
+                .orElseThrow(() -> new ConfigurationException("pass --secret with the cluster's secret file. If that is"
+                        + " lost too, create a new one with: fencegate server secret FILE"))
+                .all();
+        final ClusterRestore.Result result = new ClusterRestore(
+                        configuration, options.directory(terminal), node, terminal)
+                .run(source.toAbsolutePath().normalize(), given);
+        print(result);
+        explainDelay(result, given.isPresent());
+        if (!result.hasRules()) {
+            terminal.printNotice("warning: the source lacks the sequencer's access rules and limits, so only the"
+                    + " operator has rights. Once the cluster runs, add them by hand, or from a backup with: fencegate"
+                    + " restore BACKUP --rules-only");
+        }
+        terminal.printNotice("the cluster forms once fencegate server runs on all its hosts; the others must start with"
+                + " empty directories. If SQL tables or files check tokens, see docs/operate/recovery.md");
+        return ExitCode.DONE.code();
+    }
+
+    private void print(final ClusterRestore.Result result) {
+        final String rules = result.hasRules() ? "restored" : "missing";
+        final JsonObject json = new JsonObject()
+                .put("state", "RESTORED")
+                .put("source", result.source().toString())
+                .put("position", result.position())
+                .putExact("floor", result.floor())
+                .put("grantDelayMs", result.grantDelayMs())
+                .put("rules", rules);
+        terminal.print(
+                output.json()
+                        ? json.toString()
+                        : NameText.printable("RESTORED source=" + result.source() + " position=" + result.position()
+                                + " floor=" + result.floor() + " grantDelayMs=" + result.grantDelayMs() + " rules="
+                                + rules));
+    }
+
+    private void explainDelay(final ClusterRestore.Result result, final boolean isGiven) {
+        final String delay = "the cluster grants nothing for its first " + textOf(result.grantDelayMs());
+        if (result.ttlLongestMs().isEmpty()) {
+            terminal.printNotice(
+                    isGiven
+                            ? delay
+                            : "warning: " + delay + ", because the source has no record of the TTLs in use. If you know"
+                                    + " the longest, run this command again with a --grant-delay above it");
+            return;
+        }
+        final long ttlMs = result.ttlLongestMs().getAsLong();
+        terminal.printNotice(
+                result.grantDelayMs() < ttlMs
+                        ? "warning: " + delay + ", but a TTL of " + textOf(ttlMs) + " was in use. Stop all earlier"
+                                + " holders first"
+                        : delay + (ttlMs == 0 ? "" : "; the longest TTL in use was " + textOf(ttlMs)));
+    }
+
+    private static String textOf(final long ms) {
+        return Duration.ofMillis(ms).toString().substring("PT".length()).toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,191 @@
+package io.fencegate.assembly.restore;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.Progress;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.registry.BackupHistory;
+import io.fencegate.assembly.registry.NewFloor;
+import io.fencegate.assembly.registry.Site;
+import io.fencegate.assembly.registry.StoredJournal;
+import io.fencegate.core.grant.Partition;
+import io.fencegate.core.lease.command.LeaseLimits;
+import io.fencegate.journal.Floor;
+import io.fencegate.journal.JournalInUseException;
+import io.fencegate.journal.backup.UnusableDirectoryException;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.JournalForeignException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * The work of {@code fencegate server restore}: gives one host the first journal of a new cluster, and a
+ * {@link RestoreRequest} that its server completes. It needs no running server.
+ *
+ * <p>Runs on the main thread.
+ */
+public final class ClusterRestore {
+    /** The default TTL, which any client may have begun to use since the evidence was recorded. */
+    private static final long TTL_MIN_MS = 30_000;
+
+    private static final long MARGIN_MIN_MS = 10_000;
+    private static final long MARGIN_MAX_MS = 60_000;
+
+    private final Configuration configuration;
+    private final Path directory;
+    private final Terminal terminal;
+    private final RestoreStaging staging;
+    private final Site staged;
+
+    /**
+     * A finished restore.
+     *
+     * @param source the backup, or the surviving data directory
+     * @param position of the journal's last record
+     * @param ttlLongestMs empty if the source has no evidence
+     * @param hasRules whether the source has the sequencer's access rules and limits
+     */
+    public record Result(
+            Path source, long position, long floor, long grantDelayMs, OptionalLong ttlLongestMs, boolean hasRules) {}
+
+    /** Prepares the restore of the host with the index {@code node}, without touching its data directory. */
+    public ClusterRestore(
+            final Configuration configuration, final Path directory, final int node, final Terminal terminal) {
+        this.configuration = configuration;
+        this.directory = directory;
+        this.terminal = terminal;
+        staging = new RestoreStaging(directory);
+        staged = new Site(configuration, staging.path(), OptionalInt.of(node));
+    }
+
+    /** Returns the delay that covers a TTL, and a tenth more for its holder to stop. Without evidence it covers any. */
+    public static long delayCovering(final OptionalLong ttlLongestMs) {
+        final long ttlMs = Math.max(TTL_MIN_MS, ttlLongestMs.orElse(LeaseLimits.TTL_MAX_MS));
+        return ttlMs + Math.min(MARGIN_MAX_MS, Math.max(MARGIN_MIN_MS, ttlMs / 10));
+    }
+
+    /**
+     * Restores the host. After an interruption, call it again.
+     *
+     * @param given a backup, a directory of backups, or a data directory, which may be this host's
+     * @param delayMs the operator's grant delay, if there is one
+     * @throws CommandException REFUSED if a host of the old cluster runs; VIOLATION if the source is damaged; else USAGE
+     */
+    public Result run(final Path given, final OptionalLong delayMs) {
+        try (Components held = new Components(() -> false)) {
+            held.add(DataDirectory.lock(directory, "server"));
+            if (Files.exists(directory.resolve("up.lock"))) {
+                held.add(DataDirectory.lock(directory, "up"));
+            }
+            exchange();
+            staging.discard();
+            staging.requireOneVolume();
+            final RestoreSource source =
+                    RestoreSource.of(given, staged.journalConfig(staged.journal()), terminal::printNotice);
+            final Optional<RestoreSource> own = ownData();
+            OldHostCheck.requireStopped(
+                    configuration,
+                    Stream.concat(Stream.of(source), own.stream())
+                            .flatMap(each -> each.info().hosts().stream())
+                            .toList());
+            if (!source.isBackup() && !Files.isSameFile(source.home(), directory)) {
+                held.add(DataDirectory.lock(source.home(), "server"));
+            }
+            held.add(staging::discard);
+            final Result result = stage(source, own, delayMs);
+            staging.commit();
+            exchange();
+            return result;
+        } catch (final UnusableDirectoryException | JournalForeignException | JournalInUseException unusable) {
+            throw new CommandException(ExitCode.USAGE, unusable.getMessage());
+        } catch (final IOException | UncheckedIOException failed) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot restore: dir=" + directory + " reason=" + FailureText.describe(failed)
+                            + "; nothing was lost: fix the cause and run this command again");
+        } catch (final JournalCorruptException damaged) {
+            throw new CommandException(
+                    ExitCode.VIOLATION,
+                    damaged.reason() + ": file=" + damaged.file()
+                            + "; nothing was restored; name another backup, or another host's directory");
+        }
+    }
+
+    private Result stage(final RestoreSource source, final Optional<RestoreSource> own, final OptionalLong given)
+            throws IOException {
+        requireUsable(source);
+        // The data that a backup replaces may know of later tokens and TTLs.
+        final RestoreInfo info = source.info().ttlsMs().isEmpty() || own.isEmpty()
+                ? source.info()
+                : source.info().withTtls(own.get().info().ttlsMs());
+        final long delayMs = given.orElse(
+                Math.max(delayCovering(info.ttlLongestMs()), configuration.get(Settings.SEQUENCER_GRANT_DELAY)));
+        final BackupHistory history = new BackupHistory(source.home(), terminal::printNotice);
+        final Floor floor = NewFloor.ofLostCluster(
+                Stream.concat(Stream.of(source), own.stream())
+                        .map(each -> StoredJournal.in(each.journal()))
+                        .toList(),
+                history,
+                source.isBackup());
+        final long position;
+        try (Progress progress = Progress.start(terminal, "copying the journal: dir=" + source.journal())) {
+            position = source.copy(staged.journalConfig(staged.journal()), floor, progress::update);
+        }
+        staged.stored().onRestored();
+        DataDirectory.markJournal(staging.path());
+        new RestoreInfo(configuration.get(Settings.SEQUENCER_MEMBERS), info.ttlsMs(), info.rules())
+                .write(staging.path());
+        RestoreRequest.store(staging.path(), delayMs);
+        history.record(floor.token());
+        return new Result(
+                source.home(),
+                position,
+                floor.token(),
+                delayMs,
+                info.ttlLongestMs(),
+                !info.rules().isEmpty());
+    }
+
+    private void requireUsable(final RestoreSource source) {
+        final Partition stored = StoredJournal.in(source.journal()).partition();
+        if (!stored.equals(staged.partition())) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the journal belongs to another partition, so nothing was restored: dir=" + source.home()
+                            + " partition=" + stored + " gateway.partition=" + staged.partition());
+        }
+        try {
+            SequencerRules.parse(source.info().rules());
+        } catch (final IllegalArgumentException invalid) {
+            throw new CommandException(ExitCode.VIOLATION, invalid.getMessage());
+        }
+    }
+
+    /** Damage to this host's data may be the very reason for the restore. */
+    private Optional<RestoreSource> ownData() {
+        try {
+            return RestoreSource.survivor(directory, notice -> {})
+                    .filter(own -> StoredJournal.in(own.journal()).extent().position() > 0)
+                    .filter(own -> !StoredJournal.in(own.journal()).isDrill());
+        } catch (final JournalCorruptException | JournalForeignException | UncheckedIOException unusable) {
+            return Optional.empty();
+        }
+    }
+
+    private void exchange() throws IOException {
+        staging.exchange()
+                .ifPresent(aside -> terminal.printNotice(
+                        "this host's old data is in " + aside + "; delete that once the cluster serves"));
+    }
+}

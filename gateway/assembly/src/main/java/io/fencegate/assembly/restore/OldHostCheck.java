@@ -1,0 +1,176 @@
+package io.fencegate.assembly.restore;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Formats;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.registry.Site;
+import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.client.connection.address.HostPort;
+import io.fencegate.client.connection.address.StatusQuery;
+import io.fencegate.client.connection.address.StatusReport;
+import io.fencegate.core.registry.BoundFloor;
+import io.fencegate.journal.backup.RestoreRecord;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the hosts of a cluster from running beside the one that was restored in its place. Hosts compare their
+ * {@link FloorReport}s.
+ *
+ * <p>Runs on the main thread.
+ */
+public final class OldHostCheck {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** In runs of the main thread's tasks, which are a second apart. */
+    private static final int INTERVAL = 15;
+
+    private final Site site;
+    private final Supplier<List<String>> hosts;
+    private final FloorReport journal;
+    private Map<String, CompletableFuture<StatusReport>> queries = Map.of();
+    private long runs;
+
+    private OldHostCheck(final Site site, final Supplier<List<String>> hosts) {
+        this.site = site;
+        this.hosts = hosts;
+        journal = new FloorReport(site.directory());
+    }
+
+    /**
+     * Checks a host before it starts its nodes, and then regularly while it serves.
+     *
+     * @throws CommandException USAGE if it must not run
+     */
+    public static void start(final Site site, final Supplier<List<String>> hosts, final Components components) {
+        if (new RestoreStaging(site.directory()).isUnfinished()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "a restore is unfinished: dir=" + site.directory() + "; run fencegate server restore again");
+        }
+        final OldHostCheck check = new OldHostCheck(site, hosts);
+        // A directory of that name is what the released way to restore may have left.
+        if (Files.isRegularFile(site.directory().resolve(RestoreRecord.FILE_NAME))) {
+            throw check.outdated("a new cluster was restored from this directory");
+        }
+        reportsOf(ask(check.others())).forEach(check::checkAtStart);
+        components.addTask(check::poll);
+    }
+
+    /**
+     * Throws REFUSED if a host that has data runs at one of the new addresses, or with this seal key at an old one.
+     *
+     * @param oldHosts those that the source of the restore knows
+     */
+    static void requireStopped(final Configuration configuration, final List<String> oldHosts) {
+        final List<String> newHosts = configuration.get(Settings.SEQUENCER_MEMBERS);
+        reportsOf(ask(Stream.concat(newHosts.stream(), oldHosts.stream())
+                        .distinct()
+                        .toList()))
+                .forEach((host, report) -> {
+                    final boolean hasData = FloorReport.floorOf(report).isPresent()
+                            || report.servers().stream().anyMatch(OldHostCheck::isReady);
+                    if (hasData && (newHosts.contains(host) || sharesKey(configuration, report))) {
+                        throw new CommandException(
+                                ExitCode.REFUSED,
+                                "IN_USE: a host of the old cluster is running, so nothing was restored: host=" + host
+                                        + ". If a majority of the hosts is intact, no restore is needed. Otherwise"
+                                        + " stop all of them, and run this command again");
+                    }
+                });
+    }
+
+    private void checkAtStart(final String host, final StatusReport report) {
+        final OptionalLong own = journal.floor();
+        if (own.isEmpty() || own.equals(FloorReport.floorOf(report))) {
+            return;
+        }
+        if (new RestoreRequest(site).exists()) {
+            // An earlier release reports no floor.
+            final boolean serves = report.servers().stream()
+                    .anyMatch(server -> "gateway".equals(server.get("role")) && isReady(server));
+            if (serves || FloorReport.floorOf(report).isPresent()) {
+                throw new CommandException(
+                        ExitCode.USAGE,
+                        "this host was restored, but another runs with data of its own: host=" + host + ". Only one"
+                                + " host is restored, and the others start empty: stop that host, move its data away,"
+                                + " and start both again");
+            }
+        } else if (FloorReport.isRestoring(report)) {
+            throw outdated("the cluster is being restored on " + host);
+        } else {
+            requireNoSuccessor(host, report);
+        }
+    }
+
+    /** The restored cluster may have been out of reach when this host started. */
+    private void poll() {
+        if (++runs % INTERVAL == 0) {
+            final Map<String, StatusReport> reports = reportsOf(queries);
+            queries = ask(others());
+            reports.forEach(this::requireNoSuccessor);
+        }
+    }
+
+    private void requireNoSuccessor(final String host, final StatusReport report) {
+        final long floor = FloorReport.floorOf(report).orElse(0);
+        if (BoundFloor.is(floor)
+                && !FloorReport.isRestoring(report)
+                && floor > journal.floor().orElse(floor)
+                && sharesKey(site.configuration(), report)) {
+            throw outdated("the cluster was restored, and now runs on " + report.sequencer() + " (asked " + host + ")");
+        }
+    }
+
+    private CommandException outdated(final String evidence) {
+        return new CommandException(
+                ExitCode.USAGE,
+                "this host has the data of a cluster that is replaced: " + evidence + ". Move " + site.directory()
+                        + " away. If the new cluster lists this host, then start it empty, with that list");
+    }
+
+    private List<String> others() {
+        final String own = site.configuration().get(Settings.SEQUENCER_MEMBERS).get(site.member());
+        return hosts.get().stream().filter(host -> !host.equals(own)).toList();
+    }
+
+    private static boolean isReady(final Map<String, String> server) {
+        return "READY".equals(server.get("state"));
+    }
+
+    /** An address may have passed to an unrelated cluster. */
+    private static boolean sharesKey(final Configuration configuration, final StatusReport report) {
+        final List<String> theirs =
+                List.of(report.process().getOrDefault("keys", "").split(","));
+        return SealKeyFile.configured(configuration).stream()
+                .flatMap(file -> file.all().stream())
+                .anyMatch(key -> theirs.contains(Formats.fingerprint(key.fingerprint())));
+    }
+
+    private static Map<String, CompletableFuture<StatusReport>> ask(final List<String> addresses) {
+        final Map<String, CompletableFuture<StatusReport>> started = new LinkedHashMap<>();
+        addresses.forEach(host -> started.put(host, StatusQuery.start(HostPort.parse("host", host, 0), TIMEOUT)));
+        return started;
+    }
+
+    private static Map<String, StatusReport> reportsOf(final Map<String, CompletableFuture<StatusReport>> started) {
+        final Map<String, StatusReport> reports = new LinkedHashMap<>();
+        started.forEach((host, query) -> {
+            final StatusReport report = query.exceptionally(down -> null).join();
+            if (report != null) {
+                reports.put(host, report);
+            }
+        });
+        return reports;
+    }
+}

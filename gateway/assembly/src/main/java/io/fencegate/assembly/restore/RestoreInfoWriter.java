@@ -1,0 +1,107 @@
+package io.fencegate.assembly.restore;
+
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.ServerLog;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.client.lease.AccessRules;
+import io.fencegate.core.grant.LeaseLimit;
+import io.fencegate.sequencer.counters.OperatorState;
+import io.fencegate.sequencer.counters.SequencerCounters;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.slf4j.event.Level;
+
+/**
+ * Keeps a host's {@link RestoreInfo} in step with its sequencer node, whose log cannot be read without a majority. It
+ * writes only after a change.
+ *
+ * <p>Runs on the thread that tends the host's nodes.
+ */
+public final class RestoreInfoWriter implements AutoCloseable {
+    private final Path directory;
+    private final Supplier<List<String>> hosts;
+    private final Supplier<SequencerCounters> counters;
+    private final Clock clock;
+    private RestoreInfo current = RestoreInfo.NONE;
+    private RestoreInfo stored;
+    private OperatorState state;
+    private boolean hasWarned;
+
+    RestoreInfoWriter(
+            final Path directory,
+            final Supplier<List<String>> hosts,
+            final Supplier<SequencerCounters> counters,
+            final Clock clock) {
+        this.directory = directory;
+        this.hosts = hosts;
+        this.counters = counters;
+        this.clock = clock;
+        try {
+            current = RestoreInfo.read(directory);
+        } catch (final IOException unusable) {
+            ServerLog.writeLater(Level.WARN, "earlier TTLs are forgotten: " + FailureText.describe(unusable));
+        }
+    }
+
+    /** Updates the file now, about once a second, and when the components close. Call it once the node is ready. */
+    public static void start(
+            final Path directory,
+            final Supplier<List<String>> hosts,
+            final Supplier<SequencerCounters> counters,
+            final Components components) {
+        final RestoreInfoWriter writer = new RestoreInfoWriter(directory, hosts, counters, Clock.systemUTC());
+        components.add(writer).update();
+        components.addTask(writer::update);
+    }
+
+    void update() {
+        final SequencerCounters node = counters.get();
+        current = new RestoreInfo(hosts.get(), current.ttlsMs(), rulesOf(node.operatorState()));
+        // While grants are withheld, the leases in use are those of a lost sequencer, which this node has not seen.
+        if (node.grantsWithheldMs() == 0) {
+            current = current.withTtls(Map.of(LocalDate.now(clock).toEpochDay(), node.takeTtlLongestMs()));
+        }
+        if (current.equals(stored)) {
+            return;
+        }
+        try {
+            current.write(directory);
+            stored = current;
+            hasWarned = false;
+        } catch (final IOException unwritable) {
+            if (!hasWarned) {
+                ServerLog.writeLater(
+                        Level.WARN,
+                        "cannot record the rules and TTLs for a restore: " + FailureText.describe(unwritable));
+            }
+            hasWarned = true;
+        }
+    }
+
+    @Override
+    public void close() {
+        update();
+    }
+
+    /** A node that restarts inside this process replays its log, and so passes through earlier rules. */
+    private List<String> rulesOf(final OperatorState now) {
+        if (now == null
+                || state != null
+                        && now.accessRevision() <= state.accessRevision()
+                        && now.limitsRevision() <= state.limitsRevision()) {
+            return current.rules();
+        }
+        state = now;
+        return new SequencerRules(
+                        clock.instant().truncatedTo(ChronoUnit.SECONDS),
+                        new AccessRules(now.accessRevision(), now.rules()),
+                        now.limitsRevision() == 0 ? Map.of() : LeaseLimit.all(now.limits()::valueOf))
+                .lines();
+    }
+}
