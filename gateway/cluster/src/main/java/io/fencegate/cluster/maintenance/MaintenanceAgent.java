@@ -193,6 +193,10 @@ public final class MaintenanceAgent implements Agent {
         final boolean areEmpty = membership.state() == DirectoryState.EMPTY && status.state() == DirectoryState.EMPTY;
         final boolean isTooOld = areEmpty && !service.mayBootstrapWith(exchange.featureLevelOf(status.memberId()));
         membersTooOld.set(status.memberId(), isTooOld);
+        if (areEmpty) {
+            // The obstacle may depend on the value in this very status.
+            reportBootstrapValue();
+        }
         // The log of a later epoch begins with a state that only its founders have.
         if (!isTooOld
                 && (!areEmpty
@@ -200,6 +204,11 @@ public final class MaintenanceAgent implements Agent {
                                 && service.bootstrapObstacle().isEmpty())) {
             members.onStatus(clock.time(), status);
         }
+    }
+
+    private void reportBootstrapValue() {
+        service.onBootstrapValueOfAll(
+                exchange.exchangeBootstrapValue(service.bootstrapValue(), service.isBootstrapped()));
     }
 
     private int checkReadiness(final long nowMs) {
@@ -222,8 +231,7 @@ public final class MaintenanceAgent implements Agent {
     private int tick(final long nowMs) {
         service.onMaintenanceTick();
         service.onFeatureLevelReported(exchange.featureLevelOfAll());
-        service.onBootstrapValueOfAll(
-                exchange.exchangeBootstrapValue(service.bootstrapValue(), service.isBootstrapped()));
+        reportBootstrapValue();
         control.onTick();
         final boolean isSnapshotUnderWay = consensus != null && !consensus.isNeutral();
         extent = localLog.read(consensus == null ? LogPositions.NONE : consensus.committed());
