@@ -1,11 +1,11 @@
 package io.fencegate.app.server;
 
-import io.fencegate.assembly.config.Settings;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.request.Durations;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.Terminal;
