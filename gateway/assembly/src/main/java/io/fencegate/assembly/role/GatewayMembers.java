@@ -54,7 +54,7 @@ public final class GatewayMembers {
     private static final long SESSION_LENGTH = 256 << 10;
 
     private static final long READY_POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long HINT_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final long HINT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long LEADER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final Configuration configuration;

@@ -62,7 +62,7 @@ import org.slf4j.event.Level;
 public final class Sequencers {
     private static final long LEADER_TIMEOUT_MS = 60_000;
     private static final long READY_POLL_MS = 10;
-    private static final long FIREWALL_HINT_MS = 15_000;
+    private static final long FIREWALL_HINT_MS = 60_000;
 
     private Sequencers() {}
 

@@ -329,8 +329,7 @@ public final class MembershipTracker {
             return decision(
                     Step.WAIT,
                     Membership.noIncarnations(members),
-                    "has no log and is waiting for all members to confirm that the cluster is new: "
-                            + describeMembers(nowMs));
+                    "has no log yet, and is waiting to hear from all members: " + describeMembers(nowMs));
         }
         final boolean hasSnapshot = others().anyMatch(i -> isActive(i, nowMs)
                 && belongsTo(i, initialIncarnations)
