@@ -114,18 +114,21 @@ class ServerTest {
         awaitReady(hosts);
         append("first", 0);
 
-        // A restart, and the start of an emptied host.
-        for (final int host : new int[] {1, 0}) {
-            awaitStatus(0, "HEALTHY");
-            hosts.get(host).close();
-            if (host == 0) {
-                IoUtil.delete(dataOf(host).toFile(), false);
-            }
-            awaitReady(List.of(start("server", host)));
-        }
+        // A restart, whose members have been changed ahead of a resize.
+        hosts.get(1).close();
+        final Spawned early = start("server --members " + members + ",127.0.0.2:" + port + ",127.0.0.3:" + port, 1);
+        awaitReady(List.of(early));
+        early.awaitErr("keeps its hosts until you run fencegate server resize");
+
+        // The start of an emptied host.
+        awaitStatus(0, "HEALTHY");
+        hosts.get(0).close();
+        IoUtil.delete(dataOf(0).toFile(), false);
+        awaitReady(List.of(start("server", 0)));
 
         for (final Spawned process : processes) {
-            assertFalse(process.err().matches("(?s).*( ERROR |--floor|recovery\\.md|lost).*"), process.err());
+            assertFalse(
+                    process.err().matches("(?s).*( ERROR |--floor|recovery\\.md|is new: |has lost).*"), process.err());
         }
     }
 

@@ -75,6 +75,7 @@ public final class HostCommand extends ServerCommand {
 
     private int node;
     private FloorReport floor;
+    private boolean awaitsResize;
     private volatile HostServer server;
 
     public HostCommand(final Terminal terminal) {
@@ -93,7 +94,10 @@ public final class HostCommand extends ServerCommand {
     @Override
     protected Configuration withDefaults(final Configuration given, final Path directory) {
         floor = new FloorReport(directory);
-        final Optional<HostSlot> stored = new HostFiles(directory).slot();
+        final HostFiles files = new HostFiles(directory);
+        final Optional<HostSlot> beforeResize = files.slotBeforeResize(given.get(Settings.CLUSTER_MEMBERS));
+        awaitsResize = beforeResize.isPresent();
+        final Optional<HostSlot> stored = files.slot().or(() -> beforeResize);
         final Configuration configuration = stored.map(
                         slot -> ClusterSettings.withHosts(given, slot.list().members()))
                 .orElse(given);
@@ -150,6 +154,11 @@ public final class HostCommand extends ServerCommand {
                         .map(slot -> slot.list().members())
                         .orElse(members),
                 components);
+        if (awaitsResize) {
+            terminal()
+                    .printNotice("the cluster keeps its hosts until you run fencegate server resize: members="
+                            + String.join(",", members));
+        }
         final List<StatusReport> others = HostChecks.askOthers(members, node);
         if (new HostFiles(directory).slot().isEmpty()) {
             HostChecks.requireSameOrder(members, others);

@@ -3,6 +3,7 @@ package io.fencegate.assembly.host;
 import io.fencegate.assembly.control.HostList;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.output.CommandException;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.membership.DirectoryState;
 import io.fencegate.cluster.membership.Membership;
@@ -12,14 +13,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * What a host's data directory says about its place in the cluster. Methods throw {@link UncheckedIOException}.
  *
  * <pre>
- *   DIR/members   the {@link HostSlot}, once the cluster has been changed; it takes the place of --members
- *   DIR/removed   the list that no longer has this host
+ *   DIR/members        the {@link HostSlot}, once the cluster has been changed; it takes the place of --members
+ *   DIR/removed        the list that no longer has this host
+ *   DIR/members.last   the slot of the last start, until the first change
  * </pre>
  *
  * <p>Thread-safe, if one thread at a time writes.
@@ -30,6 +33,28 @@ public record HostFiles(Path directory) {
     /** Returns the slot that the host has, or is about to have; empty until the cluster's first change. */
     public Optional<HostSlot> slot() {
         return new ResizeFiles(directory).unfinishedStart().or(() -> HostSlot.read(members()));
+    }
+
+    /**
+     * Returns the slot with which a cluster that was never changed has last run here, if the given members are more or
+     * fewer. The operator may have changed the settings ahead of a resize.
+     */
+    public Optional<HostSlot> slotBeforeResize(final List<String> given) {
+        return lastSlot()
+                .filter(last -> slot().isEmpty())
+                .filter(last -> !given.isEmpty() && last.list().members().size() != given.size())
+                .filter(last -> clusterOf(last) == last.list().cluster());
+    }
+
+    /** Stores the slot for {@link #slotBeforeResize}, once the host is ready. */
+    void onStarted(final HostSlot slot) {
+        if (slot.list().order() == 0) {
+            final HostSlot own =
+                    new HostSlot(HostList.initial(clusterOf(slot), slot.list().members()), slot.node());
+            if (!lastSlot().equals(Optional.of(own))) {
+                own.write(lastStart());
+            }
+        }
     }
 
     /** Returns the list that has ended this host's membership, if there is one. */
@@ -89,6 +114,19 @@ public record HostFiles(Path directory) {
 
     private Path members() {
         return directory.resolve("members");
+    }
+
+    /** The file is only a copy of earlier settings, so its damage must not keep the host down. */
+    private Optional<HostSlot> lastSlot() {
+        try {
+            return HostSlot.read(lastStart());
+        } catch (final CommandException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    private Path lastStart() {
+        return directory.resolve("members.last");
     }
 
     private Path removed() {

@@ -78,6 +78,7 @@ public final class HostServer {
             LockSupport.parkNanos(POLL_NS);
         }
         components.addTask(this::stopIfRemoved);
+        new HostFiles(setup.directory()).onStarted(host.slot());
 
         // 3. Start the proxy, and place the threads.
         final ServerEndpoints endpoints =
