@@ -44,6 +44,7 @@ final class LoopbackHosts {
     private final LocalDeployment stage;
     private final SelfSigned tls;
     private final Path config;
+    private List<String> optionsOfThisRelease = List.of();
 
     LoopbackHosts(final LocalDeployment stage, final String... settings) throws IOException {
         this.stage = stage;
@@ -96,11 +97,17 @@ final class LoopbackHosts {
             main.addAll(List.of(Fencegate.class.getName(), role, "--attached", configOption()));
             main.addAll(
                     List.of("--node=" + host, "--dir=" + data(host), "--set=proxy.listen=" + proxies.split(",")[host]));
+            main.addAll(release.equals(THIS_RELEASE) ? optionsOfThisRelease : List.of());
             processes[host] = stage.launchWorker("host" + host, ChildProcess.flags(), main);
         }
         for (final int host : hosts) {
             processes[host].await(READY_TIMEOUT_MS);
         }
+    }
+
+    /** Sets the further options with which hosts of this release start from now on. */
+    void startThisReleaseWith(final String... options) {
+        optionsOfThisRelease = List.of(options);
     }
 
     void stop(final int... hosts) {
@@ -126,6 +133,12 @@ final class LoopbackHosts {
                 .map(line -> line.contains("\"leader\":true"))
                 .toList()
                 .indexOf(true);
+    }
+
+    /** Returns a counter of a host's {@code sequencer} or {@code gateway}. */
+    long counter(final int host, final String role, final String name) {
+        final String stat = Programs.fencegate("", "stat", role, "--json", "--dir=" + data(host), configOption());
+        return Long.parseLong(stat.replaceFirst("(?s).*\"" + name + "\":(-?\\d+).*", "$1"));
     }
 
     void awaitNewestFeatureLevel() {

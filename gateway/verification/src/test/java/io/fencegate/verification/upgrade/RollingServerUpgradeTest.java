@@ -16,16 +16,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three hosts of {@code fencegate server} go from release 1da1b4e5 to this one, one at a time, while clients of both
+ * Three hosts of {@code fencegate server} go from release 1da1b4e5 to this one, one at a time, and back, while clients of both
  * releases hold locks with the default TTL. The system property {@code release.1da1b4e5} may name a built checkout, and
  * {@code python} an interpreter that has redis-py; otherwise the test builds the one and installs the other.
  */
@@ -55,7 +57,7 @@ class RollingServerUpgradeTest {
     @BeforeEach
     void prepare() throws Exception {
         stage = LocalDeployment.open(dataAndLogs, "unused");
-        hosts = new LoopbackHosts(stage);
+        hosts = new LoopbackHosts(stage, "sequencer.snapshot.length=64k", "gateway.snapshot.length=1m");
     }
 
     @AfterEach
@@ -65,7 +67,16 @@ class RollingServerUpgradeTest {
     }
 
     @Test
-    void from1da1b4e5NoLockOrWriteIsLost() throws Exception {
+    void from1da1b4e5NoLockOrWriteIsLost() throws Throwable {
+        assertNothingIsLostDuring(gate -> upgrade());
+    }
+
+    @Test
+    void withAHeldLevelAnUpgradedClusterGoesBack() throws Throwable {
+        assertNothingIsLostDuring(this::upgradeAndGoBack);
+    }
+
+    private void assertNothingIsLostDuring(final ThrowingConsumer<FencegateConnection> change) throws Throwable {
         createReleasedCluster();
         try (FencegateConnection tls = FencegateConnection.connect(hosts.tlsUrl("app"));
                 FencegateConnection direct = FencegateConnection.connect(hosts.directUrl("app"))) {
@@ -74,7 +85,7 @@ class RollingServerUpgradeTest {
             startReleasedHolders();
             everyHolderWrites();
 
-            upgrade();
+            change.accept(tls);
 
             for (final ChildProcess holder : holders) {
                 assertOneTenureHasEveryWrite(holder, tls);
@@ -111,6 +122,43 @@ class RollingServerUpgradeTest {
         // The old clients reconnect once more, under the rules of the newest feature level.
         hosts.awaitNewestFeatureLevel();
         restart(hosts.leaderOf("sequencer"), THIS_RELEASE);
+    }
+
+    private void upgradeAndGoBack(final FencegateConnection gate) throws Exception {
+        hosts.startThisReleaseWith("--set=sequencer.feature.level=6");
+        for (int host = 0; host < LoopbackHosts.COUNT; host++) {
+            restart(host, THIS_RELEASE);
+        }
+
+        // The earlier release must read the snapshots of this one, and a directory that this one has filled alone.
+        writeUntilSnapshots(gate);
+        hosts.stop(2);
+        IoUtil.delete(hosts.data(2).toFile(), false);
+        hosts.start(THIS_RELEASE, "server", 2);
+        final String status = String.join("\n", hosts.awaitHealthy());
+        assertTrue(status.contains("the feature level is held at 6"), status);
+        final String backups = dataAndLogs.resolve("backups").toString();
+        Programs.fencegate("", "backup", hosts.data(0).toString(), backups, hosts.configOption());
+        Programs.runRelease(checkout, "audit", "--verify", backups);
+
+        for (int host = LoopbackHosts.COUNT - 1; host >= 0; host--) {
+            assertEquals(6, hosts.counter(host, "sequencer", "featureLevel"));
+            restart(host, released);
+            Programs.runRelease(
+                    checkout, "audit", "--verify", hosts.member(host).toString());
+        }
+    }
+
+    private void writeUntilSnapshots(final FencegateConnection gate) throws InterruptedException {
+        for (final String role : List.of("sequencer", "gateway")) {
+            final int leader = hosts.leaderOf(role);
+            final long committed = hosts.counter(leader, role, "positionCommitted");
+            while (hosts.counter(leader, role, "positionSnapshot") <= committed) {
+                for (int i = 0; i < 50; i++) {
+                    gate.mutex("filler/" + i).write(new byte[8 << 10]);
+                }
+            }
+        }
     }
 
     private void restart(final int host, final List<String> release) {
