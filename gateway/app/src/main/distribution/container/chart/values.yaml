@@ -80,7 +80,8 @@ sequencer:
   extraVolumeMounts: []
 
 gateway:
-  # 1 for a single gateway, or 3 or 5 members of a replicated one. Fixed after the install.
+  # With mode=roles: 1 for a single gateway, or 3 or 5 members of a replicated one. Fixed after the install.
+  # With mode=server: 1, 3 or 5 hosts. Raise it before `fencegate server resize`, and lower it afterwards.
   replicas: 3
   # Each partition is a StatefulSet of that many pods.
   partitions: 1

@@ -40,6 +40,12 @@ is_ready() {
         [ -n "$(printf '%s\n' "$response" | sed -n '/"type":"Ready",[^{}]*"status":"True"/p')" ]
 }
 
+# Takes a pod's cluster.members. If their number has changed, ready pods may be only a bare majority of the cluster.
+may_lose_pod() {
+    [ -z "$1" ] || [ $(($(printf '%s,' "$1" | tr -cd , | wc -c))) = "$replicas" ] ||
+        fencegate status --url "fencegate://${1%%,*}" >"$state/errors" 2>&1
+}
+
 # Takes the next step for a StatefulSet, and sets $status. Succeeds if all its pods are current and available.
 update() {
     request GET "/apis/apps/v1/namespaces/$namespace/statefulsets/$1" '' || return 1
@@ -60,13 +66,18 @@ update() {
         is_ready || unready="$unready $pod"
         if [ "$(field controller-revision-hash)" != "$revision" ] && [ -z "$(field deletionTimestamp)" ]; then
             case $unready in
-                '' | " $pod") next=$pod version=$(field resourceVersion) ;;
+                '' | " $pod")
+                    next=$pod version=$(field resourceVersion)
+                    members=$(printf '%s\n' "$response" | sed -n 's|.*"FENCEGATE_CLUSTER_MEMBERS","value":"\([^"]*\).*|\1|p')
+                    ;;
             esac
         fi
     done
     status="waiting for pods to become available:${unready:- all are ready}"
     [ -n "$next" ] || return 1
     [ "$unready" = " $next" ] || { [ -z "$unready" ] && [ "$available" = "$replicas" ]; } || return 1
+    status="the number of pods has changed; waiting for fencegate server resize, and for a healthy fencegate status"
+    [ -n "$unready" ] || may_lose_pod "$members" || return 1
 
     request POST "/api/v1/namespaces/$namespace/pods/$next/eviction" \
         "{\"apiVersion\":\"policy/v1\",\"kind\":\"Eviction\",\"metadata\":{\"name\":\"$next\"},\"deleteOptions\":{\"preconditions\":{\"resourceVersion\":\"$version\"}}}" &&

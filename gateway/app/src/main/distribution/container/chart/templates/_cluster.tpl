@@ -62,7 +62,7 @@ spec:
 {{- end }}
 
 {{/*
-Refuses an upgrade that changes a cluster's size or the number of partitions, unless the pods run no server. Under
+Refuses an upgrade that changes a role's size or the number of partitions, unless the pods run no server. Under
 `helm template`, lookup finds nothing, and the servers refuse the change instead.
 */}}
 {{- define "fencegate.requireSameShape" -}}
@@ -71,7 +71,11 @@ Refuses an upgrade that changes a cluster's size or the number of partitions, un
 {{- range $name, $value := pick .values "replicas" "partitions" }}
 {{- $before := dig "metadata" "annotations" (print "fencegate.io/" $name) "" $installed }}
 {{- if and $before (ne (int $before) (int $value)) }}
-{{- fail (printf "%s.%s is %s, and cannot change to %d while the servers run, because their data records it; see \"Grow\" in docs/operate/containers.md" (ternary "gateway" $.name (eq $.name "server")) $name $before (int $value)) }}
+{{- if eq $.name "server" }}
+{{- include "fencegate.requireSafeResize" (dict "role" $ "installed" $installed "before" (int $before)) }}
+{{- else }}
+{{- fail (printf "%s.%s is %s, and cannot change to %d while the servers run, because their data records it; see \"Grow\" in docs/operate/containers.md" $.name $name $before (int $value)) }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end -}}
@@ -80,6 +84,27 @@ annotations:
   fencegate.io/{{ $name }}: {{ int $value | quote }}
   {{- end }}
   fencegate.io/values: {{ include "fencegate.valuesDigest" .root | quote }}
+{{- end }}
+
+{{/*
+Refuses a new number of server pods that would remove a host which serves. Pods that are added only wait for
+`fencegate server resize`. Takes a role, its installed StatefulSet, and the number before.
+*/}}
+{{- define "fencegate.requireSafeResize" -}}
+{{- $root := .role.root }}
+{{- $name := include "fencegate.name" .role }}
+{{- $replicas := int .role.values.replicas }}
+{{- /* A pod of an earlier release could not start again with the new list of hosts. */}}
+{{- if ne (first .installed.spec.template.spec.containers).image (include "fencegate.image" $root) }}
+{{- fail "the image and gateway.replicas cannot change together; upgrade the image first, and wait for the updater" }}
+{{- end }}
+{{- range $i := untilStep $replicas .before 1 }}
+{{- range dig "status" "conditions" list (lookup "v1" "Pod" $root.Release.Namespace (printf "%s-%d" $name $i)) }}
+{{- if and (eq .type "Ready") (eq .status "True") }}
+{{- fail (printf "gateway.replicas is %d, and %s-%d still serves; first run: kubectl exec -n %s %s-0 -- fencegate server resize %s" $.before $name $i $root.Release.Namespace $name (include "fencegate.hosts" $.role | replace " " ",")) }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{/* Changes with the values and the chart, so that an updater never acts on the StatefulSets of another upgrade. */}}

@@ -21,8 +21,8 @@
 
 {{- $isServer := include "fencegate.isServer" . }}
 {{- if $isServer }}
-{{- if or (eq (int $values.gateway.replicas) 1) (gt (int $values.gateway.partitions) 1) $values.gateway.pinnedCores }}
-{{- fail "mode=server needs gateway.replicas=3 or 5, one partition and no gateway.pinnedCores; use mode=roles" }}
+{{- if or (gt (int $values.gateway.partitions) 1) $values.gateway.pinnedCores }}
+{{- fail "mode=server needs one partition and no gateway.pinnedCores; use mode=roles" }}
 {{- end }}
 {{- if $values.sequencer.maintenance }}
 {{- fail "with mode=server, set gateway.maintenance instead of sequencer.maintenance" }}

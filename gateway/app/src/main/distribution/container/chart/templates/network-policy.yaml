@@ -36,7 +36,7 @@ spec:
     - from:
         - podSelector:
             matchLabels: {{- include "fencegate.selector" $role | nindent 14 }}
-      ports: [{protocol: TCP, port: 13145}]
+      ports: [{protocol: TCP, port: 13112}, {protocol: TCP, port: 13145}]
     {{- if .Values.proxy.replicas }}
     - ports: [{port: 7379}]
     {{- end }}

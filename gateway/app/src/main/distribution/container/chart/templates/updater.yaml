@@ -74,7 +74,8 @@ spec:
           args: {{ concat (list "/var/run/secrets/kubernetes.io/serviceaccount" "/tmp" (include "fencegate.valuesDigest" .)) $sets | toJson }}
           resources:
             requests: {cpu: 10m, memory: 64Mi}
-            limits: {memory: 64Mi}
+            {{- /* After a resize, it runs `fencegate status`. */}}
+            limits: {memory: {{ if include "fencegate.isServer" . }}256Mi{{ else }}64Mi{{ end }}}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -38,6 +38,7 @@ final class ChartTest {
             strings = {
                 "proxy.tls.clientCertificates=true",
                 "mode=server,gateway.replicas=5",
+                "mode=server,gateway.replicas=1",
                 "sequencer.replicas=1,gateway.replicas=1,gateway.pinnedCores=2,bindAddress=::",
                 "sequencer.replicas=5,gateway.replicas=5,gateway.partitions=2,antiAffinity=none",
                 "logins.enabled=false,proxy.tls.enabled=false,proxy.insecure=true,gateway.maintenance=true"
@@ -58,7 +59,8 @@ final class ChartTest {
                 checked++;
             }
         }
-        assertTrue(checked >= (values.contains("mode=server") ? 2 : 3), "containers=" + checked);
+        final int ofServers = values.contains("gateway.replicas=1") ? 1 : 2;
+        assertTrue(checked >= (values.contains("mode=server") ? ofServers : 3), "containers=" + checked);
     }
 
     @Test
@@ -146,6 +148,20 @@ final class ChartTest {
         assertEquals(
                 servers.at("spec.selector.matchLabels"),
                 find(objects, "Service", "a-proxy").at("spec.selector"));
+    }
+
+    @Test
+    void onlyTheServersReachEachOthersControlPort() throws Exception {
+        final Node policy =
+                find(render("--set mode=server"), "NetworkPolicy", "a-server").at("spec");
+
+        assertEquals(
+                List.of(policy.at("podSelector")),
+                policy.at("ingress").items().stream()
+                        .filter(rule -> rule.text("ports").contains("13112"))
+                        .flatMap(rule -> rule.at("from").items().stream())
+                        .map(peer -> peer.at("podSelector"))
+                        .toList());
     }
 
     @Test

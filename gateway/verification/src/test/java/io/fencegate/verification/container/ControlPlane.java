@@ -63,6 +63,7 @@ final class ControlPlane implements AutoCloseable {
         command.replaceAll(word -> word.replace("$$", "$"));
         container.at("args").texts().forEach(word -> command.add(word.startsWith("/") ? state.toString() : word));
         final ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().merge("PATH", state.toString(), (path, first) -> first + ":" + path);
         builder.environment().put("KUBERNETES_SERVICE_HOST", "127.0.0.1");
         builder.environment().put("KUBERNETES_SERVICE_PORT", Integer.toString(port));
         return Program.start(builder, state);

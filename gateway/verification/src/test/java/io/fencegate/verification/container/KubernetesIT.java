@@ -68,11 +68,63 @@ final class KubernetesIT {
 
         assertContains(helm.start("helm upgrade d CHART --reset-values").fail(), "mode must stay server");
         assertContains(
-                helm.start("helm upgrade d CHART --set mode=server,gateway.replicas=5")
+                helm.start("helm upgrade d CHART --set mode=server,gateway.replicas=5,image.tag=next")
                         .fail(),
-                "gateway.replicas is 3");
+                "cannot change together");
         helm.run("helm uninstall d");
         assertContains(helm.start("helm install d CHART").fail(), "mode must stay server");
+    }
+
+    @Test
+    void serverPodsAreAddedWithoutARestartAndRemovedOnlyOnceTheyHaveLeft() throws Exception {
+        final String servers = "e,app.kubernetes.io/component=server";
+        helm.run("helm install e CHART --set mode=server,gateway.replicas=1");
+        awaitPods(servers, 1);
+        setReady("e-server-0", true);
+        final Map<String, String> first = uids(servers);
+
+        helm.run("helm upgrade e CHART --set mode=server,gateway.replicas=3");
+        awaitPods(servers, 3);
+        assertTrue(uids(servers).entrySet().containsAll(first.entrySet()));
+
+        final String shrink = "helm upgrade e CHART --set mode=server,gateway.replicas=1";
+        setReady("e-server-2", true);
+        assertContains(helm.start(shrink).fail(), "fencegate server resize e-server-0.e-server.test.svc.cluster.local");
+        setReady("e-server-2", false);
+        helm.run(shrink);
+        awaitPods(servers, 1);
+        assertEquals(first, uids(servers));
+    }
+
+    /** As under Argo CD, nothing refuses the lower number. A script stands in for the command that the updater runs. */
+    @Test
+    @Tag("full")
+    void afterPodsWereRemovedTheUpdaterWaitsForAHealthyCluster() throws Exception {
+        final String servers = "f,app.kubernetes.io/component=server";
+        helm.run("helm install f CHART --set mode=server,gateway.replicas=5");
+        awaitPods(servers, 5);
+        helm.run("helm upgrade f CHART --set mode=server,gateway.replicas=3");
+        awaitPods(servers, 3);
+        for (final String pod : uids(servers).keySet()) {
+            setReady(pod, true);
+        }
+        final Map<String, String> old = uids(servers);
+        final Path state = Files.createDirectory(helm.directory().resolve("shrunk"));
+        final Path command = Files.writeString(
+                state.resolve("fencegate"), "#!/bin/sh\necho \"$@\" >\"$0.called\"\ntest -e \"$0.healthy\"\n");
+        assertTrue(command.toFile().setExecutable(true));
+
+        try (Program updater = CONTROL_PLANE.startUpdater(helm, "f-updater", state)) {
+            Await.slowlyUntil(() -> Files.exists(state.resolve("fencegate.called")), updater::toString);
+            awaitRounds(state, 2);
+            assertEquals(old, uids(servers), updater::toString);
+
+            Files.createFile(state.resolve("fencegate.healthy"));
+            Await.slowlyUntil(() -> !uids(servers).containsValue(old.get("f-server-2")), updater::toString);
+        }
+        assertEquals(
+                "status --url fencegate://f-server-0.f-server.test.svc.cluster.local\n",
+                Files.readString(state.resolve("fencegate.called")));
     }
 
     @Test
@@ -133,7 +185,11 @@ final class KubernetesIT {
     }
 
     private static void setReady(final int ordinal, final boolean isReady) throws Exception {
-        helm.run("kubectl patch pod c-sequencer-" + ordinal + " --subresource status --type merge --patch "
+        setReady("c-sequencer-" + ordinal, isReady);
+    }
+
+    private static void setReady(final String pod, final boolean isReady) throws Exception {
+        helm.run("kubectl patch pod " + pod + " --subresource status --type merge --patch "
                 + "{\"status\":{\"phase\":\"Running\",\"conditions\":[{\"type\":\"Ready\",\"status\":\""
                 + (isReady ? "True" : "False") + "\",\"lastTransitionTime\":\"2020-01-01T00:00:00Z\"}]}}");
     }
