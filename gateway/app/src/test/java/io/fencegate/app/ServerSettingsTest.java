@@ -69,7 +69,7 @@ class ServerSettingsTest {
             delimiter = '|',
             value = {
                 "server|pass --members",
-                "server --members 127.0.0.1,127.0.0.2|expected 3 or 5 hosts",
+                "server --members 127.0.0.1,127.0.0.2|expected 1, 3 or 5 hosts",
                 "server --members 127.0.0.1,127.0.0.2,127.0.0.1:13110|given twice",
                 "server --members " + MEMBERS + "|pass --node",
                 "server --members " + MEMBERS + " --node 3|no such member",

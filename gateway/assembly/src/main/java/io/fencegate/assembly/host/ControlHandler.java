@@ -37,6 +37,9 @@ final class ControlHandler implements AutoCloseable {
     private final JournalCopy copy;
     private volatile long lastStepNs = System.nanoTime();
 
+    /** Guarded by the host. */
+    private boolean isWarm;
+
     ControlHandler(final Host host, final ListFollower follower, final ResizeFiles resize) {
         this.host = host;
         this.follower = follower;
@@ -100,6 +103,10 @@ final class ControlHandler implements AutoCloseable {
         synchronized (host) {
             requirePrepared(plan);
             if (ownGateway(plan).isEmpty()) {
+                if (!isWarm) {
+                    isWarm = true;
+                    NodeWarmUp.run(resize.warmUp());
+                }
                 copy.update(donorsOf(message), message.number("gatewayCluster"), LogPoint.NONE);
             }
             return Message.EMPTY;

@@ -73,6 +73,11 @@ record ResizeFiles(Path directory) {
         plan.write(planFile(plan.list().plan()));
     }
 
+    /** Returns the directory for {@link NodeWarmUp}. */
+    Path warmUp() {
+        return home().resolve("warm-up");
+    }
+
     /** Returns where the journal of the next epoch is prepared. */
     MemberJournalFiles nextJournal() {
         return new MemberJournalFiles(MemberConfig.journalOf(gateway().resolve(NEXT)));
