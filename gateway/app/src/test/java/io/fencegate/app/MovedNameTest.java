@@ -1,5 +1,9 @@
 package io.fencegate.app;
 
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Map;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.Subscription;
@@ -42,6 +46,38 @@ class MovedNameTest {
         final MemberNameResolver names =
                 new MemberNameResolver(List.of("peer"), "localhost", InetAddress.getLoopbackAddress(), addresses);
         assertFollows(MediaDriver.launch(MemberSendEndpoint.install(context()).nameResolver(names)), isLog);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplacedMemberGetsNothingThatIsSentAfterTheChange(final boolean isLog) {
+        final AtomicReference<Map<String, String>> routes = new AtomicReference<>(Map.of());
+        final MemberNameResolver names = new MemberNameResolver(
+                        List.of(), "localhost", InetAddress.getLoopbackAddress(), addresses)
+                .withRoutes(routes::get);
+        final MediaDriver.Context context = MemberSendEndpoint.install(context())
+                .reResolutionCheckIntervalNs(TimeUnit.HOURS.toNanos(1))
+                .nameResolver(names);
+        try (MediaDriver driver = MediaDriver.launch(context);
+                Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
+            final Subscription before = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", STREAM_ID);
+            final Subscription after = aeron.addSubscription("aeron:udp?endpoint=127.0.0.2:0", STREAM_ID);
+            routes.set(Map.of("alias:1", Await.value(before::resolvedEndpoint, () -> "no port")));
+            final String channel = "aeron:udp?endpoint=alias:1";
+            final Publication publication =
+                    aeron.addExclusivePublication(isLog ? "aeron:udp?control-mode=manual" : channel, STREAM_ID);
+            if (isLog) {
+                publication.addDestination(channel);
+            }
+            awaitMessage(publication, before);
+            final long sentBefore = publication.position();
+
+            routes.set(Map.of("alias:1", Await.value(after::resolvedEndpoint, () -> "no port")));
+            awaitMessage(publication, after);
+
+            before.poll((buffer, offset, length, header) -> {}, Integer.MAX_VALUE);
+            assertTrue(before.imageAtIndex(0).position() <= sentBefore);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.fencegate.assembly.host;
 
+import java.util.function.Predicate;
 import io.fencegate.assembly.control.ControlClient;
 import io.fencegate.assembly.control.FinalStates;
 import io.fencegate.assembly.control.HostList;
@@ -79,7 +80,9 @@ final class ListFollower {
             return;
         }
         if (list.joined().get(own.node()) > own.list().joined().get(own.node())) {
-            host.leave(list);
+            if (isInForce(new HostSlot(list, own.node()))) {
+                host.leave(list);
+            }
         } else if (list.follows(own.list())) {
             host.follow(list);
         } else {
@@ -88,6 +91,14 @@ final class ListFollower {
                     "has another list: members=" + own.list().membersText() + "; give every host the same --members,"
                             + " and run one replacement at a time");
         }
+    }
+
+    /** A replacement that some host has not taken may have lost against another, which still needs this host. */
+    private boolean isInForce(final HostSlot successor) {
+        final Map<String, HostState> states = client.statesOf(successor.list().members());
+        final Predicate<String> hasList = member -> states.containsKey(member)
+                && states.get(member).list().follows(successor.list());
+        return hasList.test(successor.address()) || othersOf(successor).stream().allMatch(hasList);
     }
 
     /** A host has started in the list's epoch, so the plan has won, and a majority has the whole journal. */

@@ -111,9 +111,9 @@ final class CheckInAgent {
         LockSupport.unpark(thread);
         try {
             if (isReachable) {
-                thread.join(STOP_WAIT_MS);
+                lastRound.await(STOP_WAIT_MS, TimeUnit.MILLISECONDS);
             }
-            thread.interrupt();
+            interruptReports();
             thread.join(STOP_WAIT_MS);
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -125,13 +125,9 @@ final class CheckInAgent {
         if (thread.getState() == Thread.State.NEW) {
             return;
         }
-        synchronized (this) {
-            isAbandoned = true;
-            isStopping = true;
-            if (lastRound.getCount() > 0) {
-                thread.interrupt();
-            }
-        }
+        isAbandoned = true;
+        isStopping = true;
+        interruptReports();
         try {
             lastRound.await(STOP_WAIT_MS, TimeUnit.MILLISECONDS);
         } catch (final InterruptedException interrupted) {
@@ -139,11 +135,15 @@ final class CheckInAgent {
         }
     }
 
-    /** Keeps the interrupt of {@link #abandon} from the closing of the media driver. */
-    private synchronized void onLastRound() {
-        if (isAbandoned) {
-            Thread.interrupted();
+    /** The interrupt never reaches the closing of the media driver, which would complain of it. */
+    private synchronized void interruptReports() {
+        if (lastRound.getCount() > 0) {
+            thread.interrupt();
         }
+    }
+
+    private synchronized void onLastRound() {
+        Thread.interrupted();
         lastRound.countDown();
     }
 

@@ -1,6 +1,7 @@
 package io.fencegate.replica.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -63,6 +64,18 @@ class LogFormatTest implements ReplicaJournal {
         final DirectBuffer snapshot = new ReplicaSnapshot(START, 5).encode();
         assertEquals(SNAPSHOT, hex(snapshot, 0, snapshot.capacity()));
         assertEquals(new ReplicaSnapshot(START, 5), ReplicaSnapshot.decode(snapshot, 0, snapshot.capacity()));
+    }
+
+    @Test
+    void theFormatsOfARetiredLogAreStable() {
+        final DirectBuffer entry = LogAdapter.retireEntry();
+        assertEquals("02024746", hex(entry, 0, entry.capacity()));
+        assertTrue(LogAdapter.retires(entry, 0, entry.capacity()));
+
+        final ReplicaSnapshot retired = new ReplicaSnapshot(START, 5).retired();
+        final DirectBuffer snapshot = retired.encode();
+        assertEquals("03" + SNAPSHOT.substring(2), hex(snapshot, 0, snapshot.capacity()));
+        assertEquals(retired, ReplicaSnapshot.decode(snapshot, 0, snapshot.capacity()));
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.fencegate.replica.transfer;
 
+import java.util.List;
+import java.io.RandomAccessFile;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -118,6 +121,55 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
         }
     }
 
+    @Test
+    void aMirrorTouchesOnlyWhatHasChangedSinceItsLastPass(@TempDir final Path directory) throws IOException {
+        final Path source = directory.resolve("journal");
+        final MemberJournalFiles target = new MemberJournalFiles(directory.resolve("joining/journal"));
+        final InetSocketAddress address = new InetSocketAddress("localhost", PortFinder.inARow("localhost", 1));
+        try (Journal journal = Journal.open(new JournalConfig(source, 1 << 20, 0, 64 << 10), this);
+                JournalServer server = new JournalServer(address, new MemberJournalFiles(source), CLUSTER_ID);
+                JournalMirror mirror = new JournalMirror(target, address, CLUSTER_ID)) {
+            fillSegments(journal);
+            final ChangingDonor donor = new ChangingDonor(journal);
+            server.offer(donor, Partition.WHOLE, this);
+            assertEquals(LogPoint.NONE, mirror.update());
+
+            // A pass that sent these bytes again would repair them.
+            final JournalDirectory copy = new JournalDirectory(target.copy());
+            final List<Path> sent = List.of(
+                    copy.segmentFile(journal.generation(), 1), copy.segmentFile(journal.generation(), journal.segment()));
+            for (final Path file : sent) {
+                flipByte(file, 400_000);
+            }
+            append(journal, 61, 90);
+            mirror.update();
+            assertNotNull(JournalVerifier.verify(target.copy()).violation());
+            for (final Path file : sent) {
+                flipByte(file, 400_000);
+            }
+            assertNull(JournalVerifier.verify(target.copy()).violation());
+
+            append(journal, 91, 95);
+            JournalCheckpoint.write(source, 0);
+            new JournalRetention(source).keepFrom(70, Long.MAX_VALUE);
+            donor.end = new LogPoint(journal.journalId(), journal.position(), 1);
+            assertEquals(donor.end, mirror.update());
+            final JournalReport report = JournalVerifier.verify(target.copy());
+            assertNull(report.violation());
+            assertEquals(journal.position(), report.positionLast());
+            assertFalse(Files.exists(sent.get(0)), "retention has removed it");
+        }
+    }
+
+    private static void flipByte(final Path file, final long offset) throws IOException {
+        try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
+            bytes.seek(offset);
+            final int flipped = ~bytes.readByte();
+            bytes.seek(offset);
+            bytes.write(flipped);
+        }
+    }
+
     @Override
     public boolean isServing() {
         return false;
@@ -141,17 +193,53 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
     private static void fillSegments(final Journal journal) {
         final UnsafeBuffer bytes = new UnsafeBuffer(ByteBuffer.allocateDirect(60_000));
         final int nameLength = bytes.putStringWithoutLengthAscii(0, "orders");
-        final int crc = Crc32c.INSTANCE.compute(bytes.addressOffset(), 0, bytes.capacity());
         journal.appender().appendFenceRaised(0, 1, 1, 0, bytes, 0, nameLength);
-        for (int sequence = 1; sequence <= 60; sequence++) {
+        append(journal, 1, 60);
+        journal.appender().appendTrimmed(0, 1, 0);
+        journal.sync();
+    }
+
+    private static void append(final Journal journal, final int first, final int last) {
+        final UnsafeBuffer bytes = new UnsafeBuffer(ByteBuffer.allocateDirect(60_000));
+        final int crc = Crc32c.INSTANCE.compute(bytes.addressOffset(), 0, bytes.capacity());
+        for (int sequence = first; sequence <= last; sequence++) {
             while (!journal.appender().hasRoom(bytes.capacity())) {
                 journal.seal();
                 journal.tend(System.nanoTime());
             }
             journal.appender().appendAccepted(0, 1, sequence, crc, bytes, 0, bytes.capacity());
         }
-        journal.appender().appendTrimmed(0, 1, 0);
         journal.sync();
+    }
+
+    /** A member whose log is retired at some point. */
+    private static final class ChangingDonor implements Donor {
+        private final Journal journal;
+        private volatile LogPoint end = LogPoint.NONE;
+
+        ChangingDonor(final Journal journal) {
+            this.journal = journal;
+        }
+
+        @Override
+        public long position() {
+            return journal.position();
+        }
+
+        @Override
+        public long generation() {
+            return journal.generation();
+        }
+
+        @Override
+        public long lastLocator() {
+            return journal.appender().lastLocator();
+        }
+
+        @Override
+        public LogPoint retiredEnd() {
+            return end;
+        }
     }
 
     /** Runs a checkpoint and retention whenever the sender asks for the last record. */

@@ -138,9 +138,6 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         } else {
             origin.get().ifPresent(this::continueFrom);
         }
-        if (retirement.isRetired()) {
-            publishFinalState();
-        }
     }
 
     @Override
@@ -279,6 +276,9 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         features.raise(restoredFeatureLevel);
         journals.applyLevel();
         applyLevel();
+        if (retirement.isRetired()) {
+            publishFinalState();
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.fencegate.sequencer.service;
 
+import org.agrona.concurrent.NoOpIdleStrategy;
 import io.aeron.Aeron;
 import io.aeron.DirectBufferVector;
 import io.aeron.cluster.service.ClientSession;
@@ -55,7 +56,7 @@ final class StubCluster implements Cluster {
 
     @Override
     public Role role() {
-        throw notAskedFor("its role");
+        return Role.LEADER;
     }
 
     @Override
@@ -65,7 +66,7 @@ final class StubCluster implements Cluster {
 
     @Override
     public void forEachClientSession(final Consumer<? super ClientSession> action) {
-        throw notAskedFor("all sessions");
+        sessions.values().forEach(action);
     }
 
     @Override
@@ -106,7 +107,7 @@ final class StubCluster implements Cluster {
 
     @Override
     public IdleStrategy idleStrategy() {
-        throw notAskedFor("a way to wait");
+        return NoOpIdleStrategy.INSTANCE;
     }
 
     private static AssertionError notAskedFor(final String what) {

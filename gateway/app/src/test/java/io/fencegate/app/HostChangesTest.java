@@ -1,0 +1,121 @@
+package io.fencegate.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.cluster.config.PortFinder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code server resize} and {@code server replace} on loopback. {@code chaos server} adds load and kills. */
+@Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+class HostChangesTest {
+    private static final int PORTS_APART = 6;
+    private static final int PORTS = 54;
+
+    @RegisterExtension
+    private final SpawnedServers servers = new SpawnedServers();
+
+    private final int port = PortFinder.inARow("127.0.0.1", PORTS);
+
+    @TempDir
+    private Path directory;
+
+    private String secret;
+
+    @BeforeEach
+    void createSecret() {
+        secret = directory.resolve("secret").toString();
+        assertEquals(0, InProcess.run("server", "secret", secret).exitCode());
+    }
+
+    @Test
+    void aLeaseAndItsRecordsSurviveGrowingReplacingAndShrinking() throws Exception {
+        final Spawned first = start(0, 0);
+        first.awaitErr("run fencegate server create");
+        expect(0, "REQUESTED", "server create --members " + list(0) + " --dir " + dataOf(0));
+        awaitReady(first);
+        final String ticket = call(0, "", "acquire orders --ttl 1h").out().strip();
+        call(0, "one\n", "write orders --ticket " + ticket);
+
+        final Spawned second = start(1, 0, 1, 2);
+        second.awaitErr("because the cluster does not list it");
+        expect(3, list(2) + " does not respond", "server resize " + list(0, 1, 2));
+        final Spawned third = start(2, 0, 1, 2);
+        third.awaitErr("because the cluster does not list it");
+        expect(0, "RESIZED members=" + list(0, 1, 2), "server resize " + list(0, 1, 2));
+        expect(0, "RESIZED", "server resize " + list(2, 1, 0));
+        call(1, "two\n", "write orders --ticket " + ticket);
+
+        third.kill();
+        start(3, 0, 1, 3).awaitErr("because the cluster does not list it");
+        expect(2, "is in the cluster already", "server replace " + list(2) + " " + list(1));
+        expect(3, "every other host must be ready", "server replace " + list(1) + " " + list(3));
+        expect(0, "REPLACED members=" + list(0, 1, 3), "server replace " + list(2) + " " + list(3));
+        expect(0, "REPLACED", "server replace " + list(2) + " " + list(3));
+        final Spawned returned = start(2, 0, 1, 2);
+        assertEquals(2, returned.awaitExit());
+        assertTrue(returned.err().contains("was removed from its cluster"), returned.err());
+
+        // Every majority now has the new host. The first comes back with the list that it was created with.
+        first.kill();
+        call(3, "three\n", "write orders --ticket " + ticket);
+        final Spawned restarted = start(0, 0);
+        awaitReady(restarted);
+
+        expect(0, "RESIZED members=" + list(3), "server resize " + list(3));
+        assertEquals(List.of(0, 0), List.of(restarted.awaitExit(), second.awaitExit()));
+        call(3, "", "renew " + ticket);
+        assertEquals("one\ntwo\nthree\n", call(3, "", "read orders --all").out());
+    }
+
+    private Spawned start(final int host, final int... members) throws IOException {
+        final int node = IntStream.of(members).boxed().toList().indexOf(host);
+        return servers.start(
+                directory,
+                ("server --members " + list(members) + " --node " + node + " --dir " + dataOf(host) + " --secret " + secret)
+                        .split(" "));
+    }
+
+    private static void awaitReady(final Spawned server) throws IOException {
+        final String line = server.line();
+        assertTrue(line != null && line.startsWith("READY "), server.err());
+    }
+
+    private void expect(final int exitCode, final String text, final String command) {
+        final InProcess result = InProcess.run((command + " --secret " + secret).split(" "));
+        assertEquals(exitCode, result.exitCode(), result::toString);
+        assertTrue((result.out() + result.err()).contains(text), result::toString);
+    }
+
+    /** Runs a client that knows only one host. */
+    private InProcess call(final int host, final String input, final String command) {
+        final String url = "fencegate://" + list(host) + "?gateway=auto&timeout=60s";
+        final InProcess result =
+                InProcess.run(Map.of(), input, (command + " --url " + url + " --credentials " + secret).split(" "));
+        assertEquals(0, result.exitCode(), result::toString);
+        return result;
+    }
+
+    private String list(final int... hosts) {
+        return IntStream.of(hosts)
+                .mapToObj(host -> "127.0.0.1:" + (port + host * PORTS_APART))
+                .collect(Collectors.joining(","));
+    }
+
+    private Path dataOf(final int host) {
+        return directory.resolve("host" + host);
+    }
+}

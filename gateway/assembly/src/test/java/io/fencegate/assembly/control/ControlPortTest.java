@@ -1,0 +1,88 @@
+package io.fencegate.assembly.control;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.core.grant.SealKey;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A control port serves only callers that share a seal key with its host. */
+final class ControlPortTest {
+    private static final SealKey OLD = SealKey.parse("11".repeat(SealKey.LENGTH));
+    private static final SealKey NEW = SealKey.parse("22".repeat(SealKey.LENGTH));
+    private static final SealKey OTHER = SealKey.parse("33".repeat(SealKey.LENGTH));
+
+    private final int port = PortFinder.inARow("127.0.0.1", 3);
+    private final String host = "127.0.0.1:" + port;
+    private final List<Request> handled = new CopyOnWriteArrayList<>();
+    private final ControlServer server = new ControlServer("127.0.0.1", port, SealKey.Source.of(OLD), this::handle);
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    @Test
+    void oneSharedKeyIsEnoughAsDuringARotation() {
+        final byte[] payload = {1, 2, 3};
+
+        final Message response = clientWith(NEW, OLD).call(host, Request.COPY, Message.EMPTY.with(payload));
+
+        assertArrayEquals(payload, response.payload());
+        assertEquals("COPY", response.text("request"));
+    }
+
+    @Test
+    void aCallerWithAnotherKeyIsNotServed() {
+        final CommandException refused = assertThrows(
+                CommandException.class, () -> clientWith(OTHER).call(host, Request.FOLLOW, Message.EMPTY));
+
+        assertEquals(ExitCode.USAGE, refused.exitCode());
+        assertEquals(List.of(), handled);
+    }
+
+    @Test
+    void aRefusalNamesTheHostAndKeepsItsExitCode() {
+        final CommandException refused = assertThrows(
+                CommandException.class, () -> clientWith(OLD).call(host, Request.PREPARE, Message.EMPTY));
+
+        assertEquals(ExitCode.REFUSED, refused.exitCode());
+        assertEquals(host + " is busy", refused.getMessage());
+    }
+
+    @Test
+    void silentConnectionsKeepNobodyOut() throws IOException {
+        final List<Socket> silent = new ArrayList<>();
+        try {
+            while (silent.size() < 40) {
+                silent.add(new Socket("127.0.0.1", port + Connection.PORT_OFFSET));
+            }
+            assertEquals("COPY", clientWith(OLD).call(host, Request.COPY, Message.EMPTY).text("request"));
+        } finally {
+            CloseHelper.closeAll(silent);
+        }
+    }
+
+    private Message handle(final Request request, final Message message) {
+        handled.add(request);
+        if (request == Request.PREPARE) {
+            throw new CommandException(ExitCode.REFUSED, "is busy");
+        }
+        return message.with("request", request);
+    }
+
+    private static ControlClient clientWith(final SealKey... keys) {
+        return new ControlClient(SealKey.Source.of(keys));
+    }
+}
