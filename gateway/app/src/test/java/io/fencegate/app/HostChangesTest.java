@@ -85,7 +85,8 @@ class HostChangesTest {
         final int node = IntStream.of(members).boxed().toList().indexOf(host);
         return servers.start(
                 directory,
-                ("server --members " + list(members) + " --node " + node + " --dir " + dataOf(host) + " --secret " + secret)
+                ("server --members " + list(members) + " --node " + node + " --dir " + dataOf(host) + " --secret "
+                                + secret)
                         .split(" "));
     }
 

@@ -1,7 +1,5 @@
 package io.fencegate.app;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
@@ -18,7 +16,9 @@ import io.fencegate.transport.net.HostAddresses;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;

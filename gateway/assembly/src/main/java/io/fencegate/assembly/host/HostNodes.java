@@ -29,6 +29,7 @@ import io.fencegate.sequencer.upkeep.Readiness;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
@@ -142,7 +143,7 @@ final class HostNodes implements AutoCloseable {
         try (components) {
             try {
                 Configuration reported = configuration;
-                start(reported, isFounding);
+                start(isFounding ? withoutWarmUp(reported) : reported, isFounding);
                 isStarted = true;
                 while (!isClosing) {
                     if (reported != configuration) {
@@ -211,6 +212,11 @@ final class HostNodes implements AutoCloseable {
         // 5. Publish the endpoints, and free the disk.
         components.add(HostEndpoints.publish(settings, directory));
         new ResizeFiles(directory).deletePrevious();
+    }
+
+    /** The JVM has run these servers before, and clients are waiting. */
+    private static Configuration withoutWarmUp(final Configuration settings) {
+        return settings.with(Map.of(Settings.GATEWAY_WARM_UP, "0"), "a resize");
     }
 
     /** A node that is its whole cluster asks no other, and so would take any empty directory for a new one. */

@@ -30,7 +30,7 @@ import java.util.function.Function;
  * <p>Runs on the main thread, except for {@link #statusFields} and {@link #members}.
  */
 public final class HostServer {
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** A host that has left goes on showing clients the new list, for this many seconds after the new hosts serve. */
     private static final int LINGER_SECONDS = 3;

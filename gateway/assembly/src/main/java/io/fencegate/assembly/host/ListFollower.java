@@ -1,6 +1,5 @@
 package io.fencegate.assembly.host;
 
-import java.util.function.Predicate;
 import io.fencegate.assembly.control.ControlClient;
 import io.fencegate.assembly.control.FinalStates;
 import io.fencegate.assembly.control.HostList;
@@ -13,6 +12,7 @@ import io.fencegate.assembly.output.ServerLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.event.Level;
 
 /**
@@ -96,8 +96,8 @@ final class ListFollower {
     /** A replacement that some host has not taken may have lost against another, which still needs this host. */
     private boolean isInForce(final HostSlot successor) {
         final Map<String, HostState> states = client.statesOf(successor.list().members());
-        final Predicate<String> hasList = member -> states.containsKey(member)
-                && states.get(member).list().follows(successor.list());
+        final Predicate<String> hasList = member ->
+                states.containsKey(member) && states.get(member).list().follows(successor.list());
         return hasList.test(successor.address()) || othersOf(successor).stream().allMatch(hasList);
     }
 

@@ -66,7 +66,8 @@ final class NodeWarmUp {
             gateway.start();
             sequencer.awaitLeader();
         } catch (final RuntimeException failed) {
-            ServerLog.writeLater(Level.INFO, "the warm-up before the resize has failed: " + FailureText.describe(failed));
+            ServerLog.writeLater(
+                    Level.INFO, "the warm-up before the resize has failed: " + FailureText.describe(failed));
         } finally {
             IoUtil.delete(scratch.toFile(), true);
         }

@@ -45,8 +45,8 @@ final class ControlPortTest {
 
     @Test
     void aCallerWithAnotherKeyIsNotServed() {
-        final CommandException refused = assertThrows(
-                CommandException.class, () -> clientWith(OTHER).call(host, Request.FOLLOW, Message.EMPTY));
+        final CommandException refused =
+                assertThrows(CommandException.class, () -> clientWith(OTHER).call(host, Request.FOLLOW, Message.EMPTY));
 
         assertEquals(ExitCode.USAGE, refused.exitCode());
         assertEquals(List.of(), handled);
@@ -54,8 +54,8 @@ final class ControlPortTest {
 
     @Test
     void aRefusalNamesTheHostAndKeepsItsExitCode() {
-        final CommandException refused = assertThrows(
-                CommandException.class, () -> clientWith(OLD).call(host, Request.PREPARE, Message.EMPTY));
+        final CommandException refused =
+                assertThrows(CommandException.class, () -> clientWith(OLD).call(host, Request.PREPARE, Message.EMPTY));
 
         assertEquals(ExitCode.REFUSED, refused.exitCode());
         assertEquals(host + " is busy", refused.getMessage());
@@ -68,7 +68,9 @@ final class ControlPortTest {
             while (silent.size() < 40) {
                 silent.add(new Socket("127.0.0.1", port + Connection.PORT_OFFSET));
             }
-            assertEquals("COPY", clientWith(OLD).call(host, Request.COPY, Message.EMPTY).text("request"));
+            assertEquals(
+                    "COPY",
+                    clientWith(OLD).call(host, Request.COPY, Message.EMPTY).text("request"));
         } finally {
             CloseHelper.closeAll(silent);
         }

@@ -36,7 +36,8 @@ final class HostListTest {
     @Test
     void aResizeIsNewerThanAnyReplacementBeforeIt() {
         assertEquals(0, first.order());
-        assertTrue(first.resized(1, List.of("a:1")).order() > first.replacing(0, "d:1", 1000).order());
+        assertTrue(first.resized(1, List.of("a:1")).order()
+                > first.replacing(0, "d:1", 1000).order());
     }
 
     @Test

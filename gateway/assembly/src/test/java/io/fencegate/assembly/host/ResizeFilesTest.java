@@ -42,7 +42,8 @@ final class ResizeFilesTest {
 
     private static final FinalStates STATES = new FinalStates(new byte[] {1, 2}, new byte[] {3});
 
-    private final HostList plan = HostList.initial(9, List.of("a:1", "b:1", "c:1")).resized(5, List.of("c:1"));
+    private final HostList plan =
+            HostList.initial(9, List.of("a:1", "b:1", "c:1")).resized(5, List.of("c:1"));
     private final HostSlot slot = new HostSlot(plan, 0);
 
     @TempDir
@@ -55,7 +56,9 @@ final class ResizeFilesTest {
     void prepare() throws IOException {
         Files.createDirectories(directory.resolve("sequencer/node2/archive"));
         Files.writeString(
-                Files.createDirectories(directory.resolve("gateway/node2/journal")).resolve("records"), "kept");
+                Files.createDirectories(directory.resolve("gateway/node2/journal"))
+                        .resolve("records"),
+                "kept");
         files = new ResizeFiles(directory);
         files.storePlan(slot);
         site = new Site(
@@ -80,7 +83,8 @@ final class ResizeFilesTest {
 
         assertEquals("kept", Files.readString(site.journal().resolve("records")));
         assertEquals(JournalRole.memberOf(new HostFiles(directory).gatewayCluster(0)), JournalRole.of(site.journal()));
-        assertArrayEquals(STATES.toPayload(), files.finalStates(plan).orElseThrow().toPayload());
+        assertArrayEquals(
+                STATES.toPayload(), files.finalStates(plan).orElseThrow().toPayload());
         assertEquals(Intent.RESEED, site.checkIns().read().intent());
         assertEquals(Optional.of(slot), new HostFiles(directory).slot());
         assertEquals(List.of(), files.plans());
@@ -122,7 +126,8 @@ final class ResizeFilesTest {
         Files.writeString(members, Files.readString(members).replace("c:1", "d:1"));
         assertEquals(
                 ExitCode.VIOLATION,
-                assertThrows(CommandException.class, new HostFiles(directory)::slot).exitCode());
+                assertThrows(CommandException.class, new HostFiles(directory)::slot)
+                        .exitCode());
         Files.write(cluster.resolve("origin"), new byte[] {0, 0, 0, 0, 1});
         assertThrows(CorruptFileException.class, () -> Origin.require(cluster, 1));
         Files.delete(cluster.resolve("origin"));

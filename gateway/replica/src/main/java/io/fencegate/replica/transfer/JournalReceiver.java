@@ -143,7 +143,9 @@ final class JournalReceiver implements AutoCloseable {
                 bytes.write(chunk, 0, count);
             }
         }
-        bytes.setLength(bytes.getFilePointer());
+        if (bytes.length() > bytes.getFilePointer()) {
+            bytes.setLength(bytes.getFilePointer());
+        }
     }
 
     private static void addParents(final Path file, final Path directory, final Set<Path> parents) {

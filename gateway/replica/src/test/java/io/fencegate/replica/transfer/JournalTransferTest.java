@@ -1,7 +1,5 @@
 package io.fencegate.replica.transfer;
 
-import java.util.List;
-import java.io.RandomAccessFile;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -25,11 +23,13 @@ import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.replica.state.LogPoint;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.SyncFailedException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.agrona.checksum.Crc32c;
@@ -137,7 +137,8 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
             // A pass that sent these bytes again would repair them.
             final JournalDirectory copy = new JournalDirectory(target.copy());
             final List<Path> sent = List.of(
-                    copy.segmentFile(journal.generation(), 1), copy.segmentFile(journal.generation(), journal.segment()));
+                    copy.segmentFile(journal.generation(), 1),
+                    copy.segmentFile(journal.generation(), journal.segment()));
             for (final Path file : sent) {
                 flipByte(file, 400_000);
             }

@@ -41,7 +41,8 @@ final class RetirementTest {
         assertEquals(PLAN, outcome.plan());
         final ServiceFixture restarted = new ServiceFixture().startFrom(old.snapshot(), old.logPosition());
         assertEquals(PLAN, restarted.service.retirement().outcome().plan());
-        assertArrayEquals(outcome.state(), restarted.service.retirement().outcome().state());
+        assertArrayEquals(
+                outcome.state(), restarted.service.retirement().outcome().state());
     }
 
     @Test
@@ -49,7 +50,8 @@ final class RetirementTest {
         holdALease(FeatureLevel.SUPPORTED);
         old.fire(propose(), 20);
 
-        final ServiceFixture next = continuing(new BootstrapConfig(3, ServiceFixture.TICK_MS, ServiceFixture.LIMITS), 0);
+        final ServiceFixture next =
+                continuing(new BootstrapConfig(3, ServiceFixture.TICK_MS, ServiceFixture.LIMITS), 0);
         next.term(0, 5000);
         next.open(SESSION, 5000);
         next.renew(SESSION, 5001, HOLDER, 5, Token.of(TERM, 1));

@@ -1,6 +1,5 @@
 package io.fencegate.sequencer.service;
 
-import org.agrona.concurrent.NoOpIdleStrategy;
 import io.aeron.Aeron;
 import io.aeron.DirectBufferVector;
 import io.aeron.cluster.service.ClientSession;
@@ -14,6 +13,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NoOpIdleStrategy;
 
 /** What a service may know of its cluster: sessions, timers, and the position in the log. Allocates nothing. */
 final class StubCluster implements Cluster {
