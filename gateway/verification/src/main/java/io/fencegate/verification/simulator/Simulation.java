@@ -36,6 +36,7 @@ import io.fencegate.verification.simulator.plan.Stimulus;
 import io.fencegate.verification.simulator.plan.StimulusKind;
 import io.fencegate.verification.simulator.replica.ReplicaCluster;
 import io.fencegate.verification.simulator.replica.SimulatedMember;
+import io.fencegate.verification.simulator.sequencer.ClusterSettings;
 import io.fencegate.verification.simulator.sequencer.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -92,8 +93,8 @@ public final class Simulation {
         network = new Network(scheduler, settings.network(), random.of("network"), counters);
         final KeyFile keys = new KeyFile(settings.gateway().keys().read());
         gateway = deploy(settings.gateway().with(keys::live));
-        cluster = new SimulatedCluster(
-                scheduler, network, settings.cluster().with(keys::all), random.of("cluster"), counters, history);
+        final ClusterSettings ofCluster = settings.cluster().with(keys::all).withResizes(plan.has(StimulusKind.RESIZE));
+        cluster = new SimulatedCluster(scheduler, network, ofCluster, random.of("cluster"), counters, history);
         clientContext = new ClientContext(
                 scheduler,
                 network,
@@ -263,8 +264,8 @@ public final class Simulation {
             case PAUSE_GATEWAY -> pause(gateway.target(stimulus), amount);
             case PAUSE_NODE -> pause(node(stimulus), amount);
             case BURST -> burst(amount);
-            case KILL_NODE ->
-                cluster.killNode(stimulus.who() % settings.cluster().nodes(), amount);
+            case KILL_NODE -> cluster.killNode(stimulus.who() % nodes().size(), amount);
+            case RESIZE -> cluster.resize(1 + stimulus.who() % 3 * 2, amount);
             case CHANGE_TERM -> cluster.changeTerm();
             case LOSE_SUFFIX -> cluster.loseSuffix((int) amount);
             case AMNESIA -> cluster.forgetAll();
@@ -356,7 +357,7 @@ public final class Simulation {
     }
 
     private Actor node(final Stimulus stimulus) {
-        return cluster.nodes().get(stimulus.who() % settings.cluster().nodes());
+        return cluster.nodes().get(stimulus.who() % nodes().size());
     }
 
     private void revoke(final SimulatedClient operator, final String resource) {
@@ -438,7 +439,7 @@ public final class Simulation {
         final long amountMs = stimulus.amount();
         final Actor riser = stimulus.resource() % 3 == 0 ? gateway.target(stimulus) : client;
         if (amountMs < 0 || stimulus.resource() % 2 == 0) {
-            cluster.shiftClock(stimulus.who() % settings.cluster().nodes(), amountMs);
+            cluster.shiftClock(stimulus.who() % nodes().size(), amountMs);
         } else {
             counters.count(FaultKind.CLOCK_AHEAD);
             riser.advanceClock(amountMs * 1_000_000L);

@@ -35,6 +35,7 @@ class MutantsTest {
                         ReplicationMutants.ALL,
                         LogMutants.ALL,
                         RegistryMutants.ALL,
+                        ResizeMutants.ALL,
                         CheckInMutants.ALL,
                         CheckInMutants.OF_MEMBERS)
                 .flatMap(List::stream);
@@ -106,6 +107,7 @@ class MutantsTest {
                         ReplicationMutants.ALL,
                         LogMutants.ALL,
                         RegistryMutants.ALL,
+                        ResizeMutants.ALL,
                         CheckInMutants.ALL,
                         CheckInMutants.OF_MEMBERS)
                 .flatMap(List::stream);

@@ -88,7 +88,8 @@ class OverlappedReleaseSimulatorTest {
         cluster = new SimulatedCluster(
                 scheduler,
                 network,
-                new ClusterSettings(3, limits, SealKey.Source.of(), 100, 300 * MILLI_NS, 10 * SECOND_NS, 0, true),
+                new ClusterSettings(
+                        3, limits, SealKey.Source.of(), 100, 300 * MILLI_NS, 10 * SECOND_NS, 0, true, false),
                 random.of("cluster"),
                 counters,
                 new History(new HistoryHeader(Durability.PROCESS, true, Transport.STREAM)));

@@ -136,7 +136,7 @@ final class PartitionedRestoreSimulatorTest {
                 0,
                 new NetworkSettings(false, MILLI_NS, 20 * MILLI_NS, 0, 0, 0, 0, 1),
                 new ClusterSettings(
-                        random.once(50) ? 1 : 3, limits, keys, 100, 300 * MILLI_NS, 10 * SECOND_NS, 0, true),
+                        random.once(50) ? 1 : 3, limits, keys, 100, 300 * MILLI_NS, 10 * SECOND_NS, 0, true, false),
                 new GatewaySettings(
                         16, WireLimits.PAYLOAD_LENGTH_MAX, SessionLimits.DEFAULT, disk, keys, 8, SECOND_NS, 0),
                 new CallTimes(10 * SECOND_NS, 500 * MILLI_NS, 50 * MILLI_NS, 500 * MILLI_NS),

@@ -92,7 +92,7 @@ final class SharedSessionSimulatorTest {
                 random.of("network"),
                 counters);
         final ClusterSettings settings = new ClusterSettings(
-                3, LIMITS, SealKey.Source.of(), 100, 300 * MILLI_NS, 10_000 * MILLI_NS, refusedPercent, true);
+                3, LIMITS, SealKey.Source.of(), 100, 300 * MILLI_NS, 10_000 * MILLI_NS, refusedPercent, true, false);
         cluster = new SimulatedCluster(
                 scheduler,
                 network,

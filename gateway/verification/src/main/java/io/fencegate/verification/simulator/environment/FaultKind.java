@@ -192,7 +192,11 @@ public enum FaultKind {
     /** One member's journal starts a new cluster. */
     CLUSTER_REPLACED("cluster replaced"),
     /** The sequencer is rebuilt with a grant delay. */
-    GRANTS_DELAYED("rebuild with a grant delay");
+    GRANTS_DELAYED("rebuild with a grant delay"),
+    /** The sequencer is retired, and continues with another number of nodes. */
+    SEQUENCER_RESIZED("sequencer continued with another number of nodes"),
+    /** It continues with the same number. */
+    SEQUENCER_MOVED("sequencer continued with as many nodes");
 
     private final String text;
 
@@ -214,7 +218,7 @@ public enum FaultKind {
         kinds.remove(LIMIT_SET);
         kinds.remove(FALSE_PROOF);
         kinds.removeAll(EnumSet.range(JOURNAL_REFUSED, JOURNAL_REPEATED));
-        kinds.removeAll(EnumSet.range(SEQUENCER_ROLLED_BACK, GRANTS_DELAYED));
+        kinds.removeAll(EnumSet.range(SEQUENCER_ROLLED_BACK, SEQUENCER_MOVED));
         return kinds;
     }
 

@@ -1,10 +1,11 @@
 package io.fencegate.verification.simulator.plan;
 
 import io.fencegate.verification.simulator.environment.FaultKind;
+import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.LongFunction;
 
-/** The kinds of simulation that {@code verify} selects with {@code --replicated} and {@code --rollbacks}. */
+/** The kinds of simulation that {@code verify} selects with its options. */
 public enum SimulationMode {
     /** A single gateway. */
     SINGLE(false, false, Plan::of),
@@ -13,7 +14,9 @@ public enum SimulationMode {
     /** A single gateway that checks in. */
     ROLLBACKS(false, true, RollbackPlans::of),
     /** A replicated gateway whose members check in. */
-    REPLICATED_ROLLBACKS(true, true, MemberRollbackPlans::of);
+    REPLICATED_ROLLBACKS(true, true, MemberRollbackPlans::of),
+    /** A single or a replicated gateway, whose sequencer is resized. */
+    RESIZES(false, false, ResizePlans::of);
 
     private final boolean isReplicated;
     private final boolean hasRollbacks;
@@ -40,6 +43,13 @@ public enum SimulationMode {
 
     /** {@return a new set of the faults that {@code verify} reports in this mode} */
     public Set<FaultKind> faultKinds() {
+        if (this == RESIZES) {
+            return EnumSet.of(
+                    FaultKind.SEQUENCER_RESIZED,
+                    FaultKind.SEQUENCER_MOVED,
+                    FaultKind.NODE_KILLED,
+                    FaultKind.TERM_CHANGED);
+        }
         return hasRollbacks ? FaultKind.ofRollbacks(isReplicated) : FaultKind.of(isReplicated);
     }
 }

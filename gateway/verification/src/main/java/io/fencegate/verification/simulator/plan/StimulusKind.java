@@ -140,7 +140,10 @@ public enum StimulusKind {
     /** A gateway is restarted with {@code --floor 0}. */
     DECLARE_INTACT(false, 0),
     /** The sequencer and the journal are lost, and the first backup is restored from a read-only copy. */
-    RESTORE_ALL(false, 0);
+    RESTORE_ALL(false, 0),
+
+    /** The sequencer is retired, and continues with 1, 3 or 5 nodes. Only ResizePlans draws it. */
+    RESIZE(false, 0);
 
     private final boolean isFault;
     private final int weight;

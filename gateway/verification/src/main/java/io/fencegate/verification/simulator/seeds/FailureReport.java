@@ -1,7 +1,9 @@
 package io.fencegate.verification.simulator.seeds;
 
+import io.fencegate.verification.simulator.plan.Plan;
 import io.fencegate.verification.simulator.plan.RunSettings;
 import io.fencegate.verification.simulator.plan.Stimulus;
+import io.fencegate.verification.simulator.plan.StimulusKind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,12 +26,16 @@ public final class FailureReport {
         stimuli.forEach(stimulus -> lines.add("  " + stimulus));
         lines.addAll(Timeline.of(shortest));
         lines.add("to repeat: ./fencegate verify "
-                + optionOf(broken.outcome().plan().settings()) + "--from "
+                + optionOf(broken.outcome().plan()) + "--from "
                 + broken.outcome().plan().seed() + " --seeds 1");
         return lines;
     }
 
-    private static String optionOf(final RunSettings settings) {
+    private static String optionOf(final Plan plan) {
+        if (plan.has(StimulusKind.RESIZE)) {
+            return "--resizes ";
+        }
+        final RunSettings settings = plan.settings();
         return (settings.replicas().isReplicated() ? "--replicated " : "")
                 + (settings.cluster().hasCheckIns() ? "--rollbacks " : "");
     }

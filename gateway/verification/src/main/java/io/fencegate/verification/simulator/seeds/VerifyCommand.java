@@ -55,6 +55,9 @@ public final class VerifyCommand extends TestCommand {
             description = "Simulate a gateway that checks in, and roll back, copy and restore its directories.")
     private boolean hasRollbacks;
 
+    @Option(names = "--resizes", description = "Retire the sequencer, and continue it with 1, 3 or 5 nodes.")
+    private boolean hasResizes;
+
     @Option(names = "--threads", paramLabel = "N", description = "Number of parallel runs. Default: one per processor.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
@@ -75,6 +78,9 @@ public final class VerifyCommand extends TestCommand {
             throw usage("invalid options: --seeds " + seeds + " --from " + from + " --threads " + threads
                     + "; --seeds and --threads must be at least 1, and --from plus --seeds must be below 2^63");
         }
+        if (hasResizes && (isReplicated || hasRollbacks)) {
+            throw usage("--resizes chooses its gateways itself; leave out --replicated and --rollbacks");
+        }
         final long beginNs = System.nanoTime();
         final SeedRun run = new SeedRun(mode(), from, seeds);
         run.start(threads);
@@ -89,7 +95,7 @@ public final class VerifyCommand extends TestCommand {
     }
 
     private SimulationMode mode() {
-        return SimulationMode.of(isReplicated, hasRollbacks);
+        return hasResizes ? SimulationMode.RESIZES : SimulationMode.of(isReplicated, hasRollbacks);
     }
 
     private String rate(final SeedTotals totals, final long beginNs) {

@@ -105,6 +105,17 @@ final class Auditor {
         times.forgetAfter(0);
     }
 
+    /** The next log begins at position 0, with the same leases and floor. */
+    void onContinued() {
+        audited = 0;
+        if (!floors.isEmpty()) {
+            final long offset = floors.lastEntry().getValue();
+            floors.clear();
+            floors.put(0, offset);
+        }
+        times.onContinued();
+    }
+
     /** Behind this many entries, other ones will stand. Returns whether the floor was raised by one of those. */
     boolean forgetAfter(final int kept) {
         final SortedMap<Integer, Long> lost = floors.tailMap(kept, false);

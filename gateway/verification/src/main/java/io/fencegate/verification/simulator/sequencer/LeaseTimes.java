@@ -53,6 +53,11 @@ final class LeaseTimes {
         reckoned = Math.min(reckoned, kept);
     }
 
+    /** The next log begins at position 0. Leases keep the time that they had left. */
+    void onContinued() {
+        reckoned = 0;
+    }
+
     /** A node is about to be told of an entry, the first node of all. */
     void onDelivered(final int position, final LogEntry entry) {
         if (position <= reckoned) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpIdleStrategy;
@@ -24,6 +25,7 @@ public final class NodeContext<S extends ClientSession> implements Cluster {
     private final Map<Long, S> sessions = new TreeMap<>();
     private final Map<Long, Long> timers = new TreeMap<>();
     private final int memberId;
+    private Supplier<Role> role;
     private long logPosition;
     private long timerIdLast;
 
@@ -59,7 +61,15 @@ public final class NodeContext<S extends ClientSession> implements Cluster {
 
     @Override
     public Role role() {
-        throw new UnsupportedOperationException("a deterministic service does not ask for its role");
+        if (role == null) {
+            throw new UnsupportedOperationException("the service asks for its role only to propose a resize");
+        }
+        return role.get();
+    }
+
+    /** Lets the service ask for its role. */
+    void role(final Supplier<Role> current) {
+        role = current;
     }
 
     @Override
@@ -89,7 +99,7 @@ public final class NodeContext<S extends ClientSession> implements Cluster {
 
     @Override
     public void forEachClientSession(final Consumer<? super ClientSession> action) {
-        throw new UnsupportedOperationException("the service does not list its sessions");
+        sessions.values().forEach(action);
     }
 
     @Override

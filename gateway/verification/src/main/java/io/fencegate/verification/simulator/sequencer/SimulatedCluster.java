@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator.sequencer;
 
+import io.fencegate.sequencer.service.Retirement;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;
@@ -12,6 +13,7 @@ import io.fencegate.verification.simulator.environment.Scheduler;
 import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.environment.Stream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,8 @@ import java.util.function.Consumer;
  * The sequencer as the run sees it: nodes, who leads, and the log that a majority has. Consensus itself is not
  * simulated but assumed, with what it may do at worst: an entry that was under way when its leader fell may be in the log
  * or not, and, where a majority lost power, acknowledged entries at the log's end may be gone.
+ *
+ * <p>A resize retires the log, and begins another one from its final state. Nodes that are not members only redirect.
  *
  * <p>One thread.
  */
@@ -36,6 +40,7 @@ public final class SimulatedCluster {
     private final FaultCounters counters;
     private final History history;
     private final Auditor auditor;
+    private final ResizeTracker resizes;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<LogEntry> log = new ArrayList<>();
     private final List<LogEntry> underWay = new ArrayList<>();
@@ -75,7 +80,8 @@ public final class SimulatedCluster {
         this.counters = counters;
         this.history = history;
         this.auditor = new Auditor(history, scheduler, counters);
-        for (int i = 0; i < settings.nodes(); i++) {
+        resizes = new ResizeTracker(settings.nodes());
+        for (int i = 0; i < settings.addresses(); i++) {
             nodes.add(new SimulatedNode(this, scheduler, settings, i));
         }
         write(event(EventKind.LIFE_BEGAN).position(life));
@@ -92,6 +98,14 @@ public final class SimulatedCluster {
         return term;
     }
 
+    ResizeTracker resizes() {
+        return resizes;
+    }
+
+    private List<SimulatedNode> members() {
+        return nodes.subList(0, resizes.members());
+    }
+
     // ---- consensus, as it is assumed ----------------------------------------------------------------------------
 
     private void tick() {
@@ -104,6 +118,9 @@ public final class SimulatedCluster {
                         >= settings.electionNs() / 2 + random.between(0, settings.electionNs() / 2)) {
             elect();
         }
+        if (leader != NOBODY) {
+            continueIfRetired(nodes.get(leader));
+        }
         scheduler.after(TICK_NS, this::tick);
     }
 
@@ -112,17 +129,17 @@ public final class SimulatedCluster {
             return false;
         }
         int reachable = 0;
-        for (final SimulatedNode other : nodes) {
+        for (final SimulatedNode other : members()) {
             final boolean isReachable =
                     other == node || other.isRunning() && network.isOpen(node, other) && network.isOpen(other, node);
             reachable += isReachable ? 1 : 0;
         }
-        return reachable > nodes.size() / 2;
+        return reachable > resizes.members() / 2;
     }
 
     private void elect() {
         final List<SimulatedNode> candidates =
-                nodes.stream().filter(this::isMajorityBehind).toList();
+                members().stream().filter(this::isMajorityBehind).toList();
         if (candidates.isEmpty()) {
             return;
         }
@@ -156,6 +173,7 @@ public final class SimulatedCluster {
             return;
         }
         log.subList(kept, log.size()).clear();
+        resizes.forgetAfter(kept);
         counters.count(FaultKind.SUFFIX_LOST);
         write(event(EventKind.SUFFIX_LOST)
                 .word(auditor.forgetAfter(kept) ? EventKind.FLOOR_RAISED.name() : "FLOOR_KEPT"));
@@ -176,9 +194,14 @@ public final class SimulatedCluster {
         return node.index() == leader && isMajorityBehind(node);
     }
 
+    boolean isElected(final SimulatedNode node) {
+        return node.index() == leader;
+    }
+
     boolean follows(final SimulatedNode node) {
         return leader != NOBODY
                 && node.index() != leader
+                && node.index() < resizes.members()
                 && network.isOpen(nodes.get(leader), node)
                 && nodes.get(leader).isRunning();
     }
@@ -197,8 +220,8 @@ public final class SimulatedCluster {
             return;
         }
         underWay.add(entry);
-        final SimulatedNode other = nodes.get((node.index() + 1) % nodes.size());
-        final long delayNs = nodes.size() == 1 ? 0 : network.delayNs(node, other) + network.delayNs(other, node);
+        final SimulatedNode other = nodes.get((node.index() + 1) % resizes.members());
+        final long delayNs = resizes.members() == 1 ? 0 : network.delayNs(node, other) + network.delayNs(other, node);
         scheduler.after(delayNs, () -> commit(node, entry));
     }
 
@@ -219,6 +242,43 @@ public final class SimulatedCluster {
             if (entry.founds()) {
                 auditor.onFounded(log, entry);
             }
+        }
+    }
+
+    // ---- resizes ------------------------------------------------------------------------------------------------
+
+    /** Has the leaders propose a resize, until one is decided. The next log begins a while after that. */
+    public void resize(final int members, final long pauseNs) {
+        resizes.request(members, pauseNs);
+    }
+
+    private void continueIfRetired(final SimulatedNode node) {
+        node.retirement().request(resizes.wanted());
+        final Retirement.Outcome outcome = node.retirement().outcome();
+        if (outcome == null || !resizes.isDue(outcome.plan(), scheduler.nowNs())) {
+            return;
+        }
+        members().stream().filter(Actor::isUp).forEach(member -> requireOutcome(member, outcome));
+        node.sessions().forEach(session -> onClosed(node, session));
+        final int before = resizes.members();
+        term = resizes.begin(outcome.plan(), outcome.state());
+        counters.count(resizes.members() == before ? FaultKind.SEQUENCER_MOVED : FaultKind.SEQUENCER_RESIZED);
+        log.clear();
+        underWay.clear();
+        auditor.onContinued();
+        changeTerm();
+        for (final SimulatedNode each : nodes) {
+            each.forgetAfter(0);
+            rebuild(each);
+        }
+    }
+
+    /** Any node may be the leader that hands out the final state, also after a restart. */
+    private void requireOutcome(final SimulatedNode node, final Retirement.Outcome expected) {
+        node.applyUpTo(log.size());
+        final Retirement.Outcome own = node.retirement().outcome();
+        if (own == null || own.plan() != expected.plan() || !Arrays.equals(own.state(), expected.state())) {
+            throw new IllegalStateException("two retired nodes have different final states: node=" + node.index());
         }
     }
 
@@ -246,11 +306,16 @@ public final class SimulatedCluster {
     }
 
     void onDelivered(final int position, final LogEntry entry) {
-        auditor.times().onDelivered(position, entry);
+        if (!resizes.isIgnored(position)) {
+            auditor.times().onDelivered(position, entry);
+        }
     }
 
     void onApplied(final SimulatedNode node, final int position, final LogEntry entry) {
         auditor.onApplied(position, entry);
+        if (node.retirement().outcome() != null) {
+            resizes.onRetired(position, entry.term(), scheduler.nowNs());
+        }
         if (node.index() == leader
                 && entry.kind() == LogEntry.Kind.OPEN
                 && entry.route().client() != null) {
@@ -377,6 +442,7 @@ public final class SimulatedCluster {
     /** To the checkers this is a new sequencer, whose first grants are those of the entries. */
     private void restartWith(final List<LogEntry> entries) {
         life++;
+        resizes.forgetAll();
         log.clear();
         log.addAll(entries);
         underWay.clear();
@@ -416,7 +482,7 @@ public final class SimulatedCluster {
      */
     public boolean isAgreed() {
         List<byte[]> first = null;
-        for (final SimulatedNode node : nodes) {
+        for (final SimulatedNode node : members()) {
             if (node.isUp()) {
                 node.applyUpTo(log.size());
                 final List<byte[]> records = node.takeSnapshot().records();

@@ -2,11 +2,13 @@ package io.fencegate.verification.simulator.sequencer;
 
 import io.aeron.Publication;
 import io.aeron.cluster.codecs.CloseReason;
+import io.aeron.cluster.service.Cluster.Role;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;
+import io.fencegate.sequencer.service.Retirement;
 import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.sequencer.snapshot.RecordSink;
 import io.fencegate.sequencer.snapshot.SnapshotAdapter;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -62,6 +65,11 @@ final class SimulatedNode extends Actor {
         return applied;
     }
 
+    /** Only while the node is up. */
+    Retirement retirement() {
+        return service.retirement();
+    }
+
     /** The clock jumps. */
     void shiftClock(final long byMs) {
         clockOffsetMs += byMs;
@@ -84,15 +92,20 @@ final class SimulatedNode extends Actor {
         final SequencerCounters counters = new SequencerCounters();
         // Without check-ins node 0 never proposes a level, so runs switch at their start, in their middle, or not at
         // all.
-        final boolean proposes = index > 0 || settings.hasCheckIns();
+        final boolean proposes = index > 0 || settings.hasCheckIns() || settings.hasResizes();
         counters.onFeatureLevelOfAll(proposes ? FeatureLevel.SUPPORTED : FeatureLevel.INITIAL);
         counters.onGrantDelayWanted(cluster.grantDelayMs());
         service = new SequencerService(
-                new BootstrapConfig(settings.nodes(), settings.tickMs(), settings.limits()),
+                new BootstrapConfig(cluster.resizes().members(), settings.tickMs(), settings.limits()),
                 settings.keys(),
                 counters,
                 new CounterMirror(index, Admission.SESSIONS_MAX_DEFAULT, counters));
+        service.origin(
+                () -> Optional.ofNullable(snapshot == null ? cluster.resizes().origin() : null));
         context = new NodeContext<>(index);
+        if (settings.hasResizes()) {
+            context.role(() -> cluster.isElected(this) ? Role.LEADER : Role.FOLLOWER);
+        }
         applied = 0;
         heardNs.clear();
         service.onStart(context, null);
@@ -188,7 +201,14 @@ final class SimulatedNode extends Actor {
                 heardNs.clear();
                 final long position = context.logPosition();
                 service.onNewLeadershipTermEvent(
-                        entry.term(), position, timestamp, position, (int) entry.number(), 0, TimeUnit.MILLISECONDS, 1);
+                        cluster.resizes().raftTermOf(entry.term()),
+                        position,
+                        timestamp,
+                        position,
+                        (int) entry.number(),
+                        0,
+                        TimeUnit.MILLISECONDS,
+                        1);
             }
             case OPEN -> {
                 final NodeSession session = new NodeSession(this, entry.number(), entry.route());
