@@ -3,7 +3,9 @@ package io.fencegate.verification.hosts;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
-import io.fencegate.verification.harness.Checks;
+import io.fencegate.client.error.InDoubtException;
+import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.error.NotReachableException;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;
@@ -12,13 +14,15 @@ import io.fencegate.verification.harness.server.Supervisor;
 import io.fencegate.verification.harness.workload.ClusterWorkload;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * A Java and a Python application with default settings. Each holds one lock through the proxies, over TLS, and writes.
- * They handle no error, so a lost lock or a failed write fails the run. One thread controls them.
+ * A third may join them over UDP. A lost lock or a failed write fails the run, until that is allowed. One thread controls
+ * them.
  */
 final class Holders {
     static final String PRINCIPAL = "holder";
@@ -30,7 +34,8 @@ final class Holders {
 
     private final HolderTracker java = new HolderTracker("held-by-java");
     private final HolderTracker python = new HolderTracker("held-by-python");
-    private final List<HolderTracker> trackers = List.of(java, python);
+    private final HolderTracker direct = new HolderTracker("held-over-udp");
+    private final List<HolderTracker> trackers = new ArrayList<>(List.of(java, python));
     private final Hosts hosts;
     private final ClusterWorkload workload;
     private final Supervisor supervisor;
@@ -65,14 +70,31 @@ final class Holders {
                 "-B",
                 checkout.resolve("gateway/verification/src/main/python/holder.py")
                         .toString(),
-                Hosts.proxyUrl(1, LOGIN),
+                hosts.proxyUrl(1, LOGIN),
                 python.resource());
         pythonProcess =
                 ChildProcess.startCommand(python.resource(), hosts.deployment().logs(), command);
         workload.clients().start(python.resource(), this::followPython);
-        workload.clients().start(java.resource(), this::holdInJava);
-        awaitWrites();
-        trackers.forEach(tracker -> workload.leaveOut(tracker.resource(), tracker.token()));
+        startInJava(java, hosts.proxyUrl(0, LOGIN));
+    }
+
+    /** Adds the Java application that uses UDP. Writes may time out from now on, because a busy machine prolongs a pause. */
+    void prepareForChanges() {
+        if (!trackers.contains(direct)) {
+            trackers.add(direct);
+            startInJava(direct, hosts.url() + "&credentials=" + LOGIN);
+        }
+        trackers.forEach(HolderTracker::allowTimeouts);
+    }
+
+    /** From now on, a holder that loses its lock locks again. */
+    void allowFailures() {
+        trackers.forEach(HolderTracker::allowFailures);
+    }
+
+    /** Returns the longest time between two of a holder's acknowledgements since the last call. */
+    long takeGapMaxMs() {
+        return trackers.stream().map(HolderTracker::takeGapMaxMs).reduce(0L, Math::max);
     }
 
     /** Waits until each has had further writes acknowledged. */
@@ -83,38 +105,75 @@ final class Holders {
         }
     }
 
-    /** Compares the writes of the stopped holders with a journal, adds the counts to a summary, and returns the violations. */
+    /** Compares the writes of the stopped holders with a journal, adds the counts to a summary, and returns the violations.
+     * The workload's own checks leave them out afterwards. */
     List<String> check(final Path journal, final ResultLine summary) {
         summary.with("javaWrites", java.writes())
                 .with("pythonWrites", python.writes())
-                .with("holderGapMaxMs", Math.max(java.gapMaxMs(), python.gapMaxMs()));
+                .with("udpWrites", direct.writes())
+                .with(
+                        "holderTimeouts",
+                        trackers.stream().mapToInt(HolderTracker::timeouts).sum())
+                .with(
+                        "holderFailures",
+                        trackers.stream().mapToInt(HolderTracker::failures).sum())
+                .with(
+                        "holderGapMaxMs",
+                        trackers.stream().map(HolderTracker::gapMaxMs).reduce(0L, Math::max));
+        trackers.forEach(tracker -> workload.leaveOut(tracker.resource(), tracker.tokensIn(journal)));
         return trackers.stream()
                 .flatMap(tracker -> tracker.compare(journal).stream())
                 .toList();
     }
 
-    private void holdInJava() {
-        try (FencegateConnection gate = FencegateConnection.connect(Hosts.proxyUrl(0, LOGIN));
-                HeldLock held = gate.lock(java.resource()).acquire()) {
+    private void startInJava(final HolderTracker tracker, final String url) {
+        workload.clients().start(tracker.resource(), () -> {
+            try (FencegateConnection gate = FencegateConnection.connect(url)) {
+                while (workload.clients().isRunning()) {
+                    hold(gate, tracker);
+                }
+            }
+        });
+        awaitWrites();
+    }
+
+    private void hold(final FencegateConnection gate, final HolderTracker tracker) {
+        try (HeldLock held = gate.lock(tracker.resource()).acquire()) {
             while (workload.clients().isRunning()) {
-                held.write(Integer.toString(java.writes()).getBytes(StandardCharsets.UTF_8));
-                java.onAcknowledged(held.token());
+                try {
+                    held.write(tracker.next().getBytes(StandardCharsets.UTF_8));
+                    tracker.onAcknowledged(held.token());
+                } catch (final NotReachableException unanswered) {
+                    tracker.onUnanswered(unanswered.toString());
+                }
                 LockSupport.parkNanos(PACE_NS);
             }
             if (!held.isHeld()) {
-                throw Checks.violation("a lock was lost: " + held);
+                tracker.onFailed("not held: " + held);
             }
+        } catch (final LockLostException | InDoubtException | NotReachableException failed) {
+            tracker.onFailed(failed.toString());
         } catch (final InterruptedException interrupted) {
-            throw new IllegalStateException("interrupted while acquiring " + java.resource(), interrupted);
+            throw new IllegalStateException("interrupted while acquiring " + tracker.resource(), interrupted);
         }
     }
 
     private void followPython() {
         while (workload.clients().isRunning()) {
-            python.onAcknowledged(Long.parseLong(nextLine()));
+            onPython(nextLine());
         }
         pythonProcess.send("release");
         for (String line = nextLine(); !line.equals("released"); line = nextLine()) {
+            onPython(line);
+        }
+    }
+
+    private void onPython(final String line) {
+        if (line.startsWith("failed")) {
+            python.onFailed(line);
+        } else if (line.startsWith("unanswered")) {
+            python.onUnanswered(line);
+        } else {
             python.onAcknowledged(Long.parseLong(line));
         }
     }

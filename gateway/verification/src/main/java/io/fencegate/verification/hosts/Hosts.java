@@ -1,6 +1,7 @@
 package io.fencegate.verification.hosts;
 
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.harness.SelfSigned;
 import io.fencegate.verification.harness.MountNamespace;
@@ -13,14 +14,17 @@ import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.host.SyncDelay;
 import io.fencegate.verification.harness.workload.ClusterWorkload;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three hosts, and the commands of docs/operate/cluster.md. They end with the caller's namespaces. Not thread-safe. */
+/** The hosts, and the commands of docs/operate/cluster.md. They end with the caller's namespaces. Not thread-safe. */
 final class Hosts {
     /** The name in the proxies' certificate. */
     static final String PROXY_NAME = "gate.example.com";
@@ -28,38 +32,143 @@ final class Hosts {
     static final Path CERTIFICATE = MountNamespace.ROOT.resolve("tls.crt");
     static final Path LOGIN = MountNamespace.ROOT.resolve("app.login");
 
-    private static final int COUNT = 3;
     private static final int PROXY_PORT = 7379;
+    private static final int STATUS_PORT = 13110;
+    private static final int CONNECT_TIMEOUT_MS = 200;
     private static final Path SECRET = MountNamespace.ROOT.resolve("cluster.secret");
     private static final Path KEY = MountNamespace.ROOT.resolve("tls.key");
-    private static final String MEMBERS =
-            IntStream.range(0, COUNT).mapToObj(Network::address).collect(Collectors.joining(","));
 
-    /** What clients are given. */
-    static final String URL = "fencegate://" + MEMBERS + "?gateway=auto";
-
-    private final Installation installation;
+    private final Network network = new Network(0);
+    private final List<Member> servers = new ArrayList<>();
     private final PackagedDeployment deployment;
-    private final List<Member> servers;
+    private final Installation current;
+    private Installation installation;
 
-    /** Creates the hosts with empty disks, and a certificate. Their syncs obey {@link SyncDelay} if that is asked for. */
-    Hosts(final Installation installation, final boolean delaysSyncs) {
-        this.installation = installation;
-        new Network(COUNT);
-        deployment = new PackagedDeployment(installation, MountNamespace.ROOT, false);
-        SelfSigned.create(MountNamespace.ROOT, "DNS:" + PROXY_NAME + ",IP:" + MEMBERS.replace(",", ",IP:"));
+    /**
+     * Creates the hosts with empty disks, and a certificate. Their syncs obey {@link SyncDelay} if that is asked for.
+     *
+     * @param first the release that creates the cluster, and runs on each host until it is upgraded
+     */
+    Hosts(final Installation current, final Installation first, final int count, final boolean delaysSyncs) {
+        this.current = current;
+        installation = first;
+        deployment = new PackagedDeployment(current, MountNamespace.ROOT, false);
+        final String everyAddress =
+                addressesOf(IntStream.range(0, Network.CLIENTS).boxed().toList());
+        SelfSigned.create(MountNamespace.ROOT, "DNS:" + PROXY_NAME + ",IP:" + everyAddress.replace(",", ",IP:"));
         if (delaysSyncs) {
             SyncDelay.build();
         }
-        servers = IntStream.range(0, COUNT).mapToObj(this::server).toList();
+        servers.addAll(create(List.of(), 0, count));
     }
 
     PackagedDeployment deployment() {
         return deployment;
     }
 
+    Network network() {
+        return network;
+    }
+
+    /** Returns a view of the cluster's hosts, by slot. A host's ID is that of its address, and its slot until a change. */
     List<Member> servers() {
-        return servers;
+        return Collections.unmodifiableList(servers);
+    }
+
+    /** Returns what a new client is given. */
+    String url() {
+        return "fencegate://" + listOf(servers) + "?gateway=auto";
+    }
+
+    /** Returns the value of {@code --members} for some hosts. */
+    static String listOf(final List<Member> hosts) {
+        return addressesOf(hosts.stream().map(Member::id).toList());
+    }
+
+    /** Returns the journal of a host that is in a list. */
+    static Path journalOf(final Member host, final List<Member> list) {
+        return DataDirectory.journal(GatewayDirectory.member(host.disk().root(), list.indexOf(host)));
+    }
+
+    boolean needsUpgrade() {
+        return installation != current;
+    }
+
+    /** Installs this release on a stopped host, and returns its server. Later commands and hosts use it too. */
+    Member upgrade(final int slot) {
+        installation = current;
+        servers.set(slot, server(servers.get(slot).id(), servers.get(slot).disk(), listOf(servers)));
+        return servers.get(slot);
+    }
+
+    /** Starts empty hosts at new addresses, and returns the list in which they follow a number of the staying ones. */
+    List<Member> startNew(final List<Member> stay, final int slot, final int count) {
+        final List<Member> list = create(stay, slot, count);
+        list.subList(slot, slot + count).forEach(Member::start);
+        list.subList(slot, slot + count).forEach(this::awaitResponse);
+        return list;
+    }
+
+    /** Waits until a host has opened its status port, or has exited as it may. */
+    void awaitResponse(final Member host) {
+        deployment.await(host + " to respond", () -> {
+            try (Socket socket = new Socket()) {
+                socket.connect(new InetSocketAddress(Network.address(host.id()), STATUS_PORT), CONNECT_TIMEOUT_MS);
+                return true;
+            } catch (final IOException closed) {
+                return host.isDown();
+            }
+        });
+    }
+
+    /** Starts the command of a change on the clients' host. */
+    Invocation startCommand(final Change change) {
+        return deployment.start("server", change.arguments(), "--secret", SECRET);
+    }
+
+    /** The hosts keep their first {@code --members}, so that each later start has an outdated one. */
+    void onChanged(final List<Member> list) {
+        servers.clear();
+        servers.addAll(list);
+    }
+
+    /** Frees the disk of a stopped host. Nothing responds at its address from then on. */
+    void discard(final Member host) {
+        host.disk().close();
+        network.remove(host.id());
+    }
+
+    /** Adds a backup of the first host to a directory. */
+    void backUp(final Path target) {
+        final int host = servers.get(0).id();
+        runOn(
+                        host,
+                        "backup",
+                        directory(host).toString(),
+                        target.toString(),
+                        "--require-complete",
+                        "--set=cluster.members=" + listOf(servers),
+                        "--set=cluster.secret.file=" + SECRET)
+                .requireSuccess();
+    }
+
+    /** Wipes the stopped hosts, gives them the current list, and runs {@code server restore} on one of them. */
+    void restore(final Path backup, final int slot) {
+        final String members = listOf(servers);
+        servers.forEach(host -> host.disk().wipe());
+        servers.replaceAll(host -> server(host.id(), host.disk(), members));
+        final int host = servers.get(slot).id();
+        // The default delay would cover the workload's leases of a day.
+        runOn(
+                        host,
+                        "server",
+                        "restore",
+                        backup.toString(),
+                        "--members=" + members,
+                        "--secret=" + SECRET,
+                        "--dir=" + directory(host),
+                        "--grant-delay=2s")
+                .requireSuccess();
     }
 
     /** Returns the addresses of the proxies whose hosts are ready. */
@@ -71,11 +180,10 @@ final class Hosts {
     }
 
     /** Returns the URL of all proxies, beginning with that of one host. */
-    static String proxyUrl(final int first, final Path login) {
-        return IntStream.range(first, first + COUNT)
-                .mapToObj(host -> Network.address(host % COUNT))
-                .collect(Collectors.joining(
-                        ",", "fencegate+tls://", "?order=listed&credentials=" + login + "&ca=" + CERTIFICATE));
+    String proxyUrl(final int first, final Path login) {
+        final List<Member> order = new ArrayList<>(servers);
+        Collections.rotate(order, -first);
+        return "fencegate+tls://" + listOf(order) + "?order=listed&credentials=" + login + "&ca=" + CERTIFICATE;
     }
 
     /** Runs {@code fencegate credentials} on the secret file, which the hosts share. */
@@ -88,21 +196,12 @@ final class Hosts {
     }
 
     void createSecret() {
-        deployment.run("server", "secret", SECRET, "--client", LOGIN);
+        runOn(0, "server", "secret", SECRET.toString(), "--client=" + LOGIN).requireSuccess();
     }
 
     /** Runs {@code server create} on the first host, and returns its exit code. */
     int createCluster() {
-        final List<String> command = on(
-                0,
-                "server",
-                "create",
-                "--members",
-                MEMBERS,
-                "--dir",
-                directory(0).toString());
-        return deployment
-                .finish(deployment.startProgram("create", "fencegate server create", command))
+        return runOn(0, "server", "create", "--members", listOf(servers), "--dir=" + directory(0))
                 .process()
                 .exitCode();
     }
@@ -117,7 +216,7 @@ final class Hosts {
                 "acquire",
                 "watch",
                 "--url",
-                URL,
+                url(),
                 "--credentials",
                 SECRET);
     }
@@ -125,14 +224,34 @@ final class Hosts {
     /** Starts a client that acquires a lease as soon as there is a sequencer. */
     Invocation startEarlyClient() {
         return deployment.start(
-                "acquire", "early", "--url", "fencegate://" + MEMBERS, "--credentials", SECRET, "--timeout", "3m");
+                "acquire",
+                "early",
+                "--url",
+                "fencegate://" + listOf(servers),
+                "--credentials",
+                SECRET,
+                "--timeout",
+                "3m");
     }
 
-    private Member server(final int host) {
-        final Disk disk = new Disk(directory(host));
+    private List<Member> create(final List<Member> stay, final int slot, final int count) {
+        final List<Integer> added =
+                IntStream.range(0, count).mapToObj(i -> network.add()).toList();
+        final List<Integer> ids = new ArrayList<>(stay.stream().map(Member::id).toList());
+        ids.addAll(slot, added);
+        final List<Member> list = new ArrayList<>(stay);
+        list.addAll(
+                slot,
+                added.stream()
+                        .map(host -> server(host, new Disk(directory(host)), addressesOf(ids)))
+                        .toList());
+        return list;
+    }
+
+    private Member server(final int host, final Disk disk, final String members) {
         // As under systemd, each server has its own session, which the kernel schedules as a group.
         final List<String> command = new ArrayList<>(List.of("setsid"));
-        command.addAll(on(host, "server", "--members", MEMBERS, "--secret", SECRET.toString()));
+        command.addAll(on(host, "server", "--members", members, "--secret", SECRET.toString()));
         command.addAll(List.of(
                 "--dir=" + disk.root(),
                 "--listen=0.0.0.0:" + PROXY_PORT,
@@ -141,6 +260,14 @@ final class Hosts {
                 "--set=" + Settings.FENCES_CAPACITY.name() + "=" + ClusterWorkload.FENCES));
         final Path member = GatewayDirectory.member(disk.root(), host);
         return deployment.supervisor().add(new Member(host, disk, member, deployment.logs(), command, List.of()));
+    }
+
+    private Invocation runOn(final int host, final String... args) {
+        return deployment.finish(deployment.startProgram(args[0], "fencegate " + List.of(args), on(host, args)));
+    }
+
+    private static String addressesOf(final List<Integer> hosts) {
+        return hosts.stream().map(Network::address).collect(Collectors.joining(","));
     }
 
     private List<String> on(final int host, final String... args) {

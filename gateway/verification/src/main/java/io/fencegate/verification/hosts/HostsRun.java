@@ -10,6 +10,7 @@ import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.connection.ConnectionString;
 import io.fencegate.client.connection.address.GatewayDiscovery;
+import io.fencegate.client.error.FencegateException;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
@@ -47,6 +48,7 @@ final class HostsRun {
     /** Long enough for the others to elect a leader. */
     private static final long PAUSE_MS = 2_000;
 
+    private final List<String> violations = new ArrayList<>();
     private final List<Long> writesResumeMs = new ArrayList<>();
     private final List<Long> leasesResumeMs = new ArrayList<>();
     private final Hosts hosts;
@@ -56,13 +58,22 @@ final class HostsRun {
     private final StatusWatch watch;
     private final Holders holders;
     private final DiskSteps disks;
+    private final ChangeSteps changes;
+    private final Random random;
     private final Terminal terminal;
     private final ResultLine summary;
+    private SupervisedServer driver;
     private ProxyTunnel tunnel;
     private String step = "";
 
-    HostsRun(final Hosts hosts, final String python, final Terminal terminal, final ResultLine summary) {
+    HostsRun(
+            final Hosts hosts,
+            final String python,
+            final Terminal terminal,
+            final ResultLine summary,
+            final Random random) {
         this.hosts = hosts;
+        this.random = random;
         this.terminal = terminal;
         this.summary = summary;
         servers = hosts.servers();
@@ -71,40 +82,54 @@ final class HostsRun {
         watch = new StatusWatch(hosts);
         holders = new Holders(hosts, workload, python);
         disks = new DiskSteps(hosts, workload, holders, terminal);
+        changes = new ChangeSteps(hosts, workload, holders, terminal, random);
     }
 
-    /** Runs until all steps are done or one fails, and returns the violations. */
-    List<String> run(final List<Step> steps, final int deaths, final Random random) {
+    /**
+     * Runs until all steps are done or one fails, and returns the violations.
+     *
+     * @param killSteps the steps of the commands at which they or a host are killed
+     */
+    List<String> run(final List<Step> steps, final int deaths, final List<String> killSteps) {
         try {
             take("set-up", this::setUp);
-            take("clients", () -> startClients(random));
+            take("clients", this::startClients);
+            if (hosts.needsUpgrade()) {
+                take("upgrade", this::upgrade);
+            }
             for (final Step next : steps) {
                 if (next.hasHolders() && !holders.areStarted()) {
                     take("holders", this::startHolders);
                 }
-                take(next.toString(), actionOf(next, deaths, random));
+                take(next.toString(), actionOf(next, deaths, killSteps));
             }
-            step = "shutdown";
-            workload.finish();
-            return check();
-        } catch (final CommandException failed) {
+            if (!steps.contains(Step.RESTORE)) {
+                finish();
+            }
+            return violations;
+        } catch (final CommandException | FencegateException failed) {
             servers.forEach(server -> terminal.printNotice(server + " " + server.logTail()));
-            return List.of(step + ": " + failed.getMessage());
+            violations.add(step + ": " + failed.getMessage());
+            return violations;
         } finally {
             supervisor.killAll();
             workload.clients().stop();
         }
     }
 
-    private Runnable actionOf(final Step next, final int deaths, final Random random) {
+    private Runnable actionOf(final Step next, final int deaths, final List<String> killSteps) {
         return switch (next) {
-            case DEATH -> () -> IntStream.range(0, deaths).forEach(death -> killHostOfBothLeaders(death == 0, random));
+            case DEATH -> () -> IntStream.range(0, deaths).forEach(death -> killHostOfBothLeaders(death == 0));
             case RESTARTS -> () -> servers.forEach(this::restart);
             case NO_QUORUM -> this::loseQuorum;
             case SLOW_DISK -> () -> disks.slowEach(random);
             case HUNG_DISK -> disks::hangEach;
             case FULL_DISK -> disks::fillEach;
             case ROTATION -> this::rotateSecret;
+            case RESIZE -> changes::changeWithoutKills;
+            case KILL_COMMAND -> () -> changes.killCommand(killSteps);
+            case KILL_HOST -> () -> changes.killHost(killSteps);
+            case RESTORE -> this::restore;
         };
     }
 
@@ -121,7 +146,7 @@ final class HostsRun {
     private void setUp() {
         hosts.createSecret();
         servers.stream().sorted(Comparator.comparing(Member::id).reversed()).forEach(Member::start);
-        final List<String> waiting = Collections.nCopies(servers.size(), "WAITING");
+        final List<String> waiting = Collections.nCopies(servers.size(), servers.size() == 1 ? "STARTING" : "WAITING");
         watch.await("empty hosts", status -> status.of(SEQUENCER, "state").equals(waiting));
         final Invocation early = hosts.startEarlyClient();
         supervisor.sleep(EMPTY_WAIT_MS);
@@ -136,17 +161,11 @@ final class HostsRun {
         require(hosts.createCluster() == ExitCode.REFUSED.code(), "the cluster was created twice");
     }
 
-    private void startClients(final Random random) {
-        final SupervisedServer driver =
-                hosts.deployment().server("driver", "driver", "--dir", MountNamespace.ROOT.resolve("driver"));
+    private void startClients() {
+        driver = hosts.deployment().server("driver", "driver", "--dir", MountNamespace.ROOT.resolve("driver"));
         supervisor.start(List.of(driver));
         final String[] login = loginIn(Hosts.LOGIN);
-        final String nodes =
-                ConnectionString.parse(Hosts.URL).sequencerEndpoints().orElseThrow();
-        final ClientConfig config = ClientConfig.of(driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY))
-                .withSequencer(nodes, Network.clientEgress())
-                .withGateway(GatewayDiscovery.channelOf(nodes, Duration.ofMinutes(1)))
-                .withCredentials(login[0], login[1]);
+        final ClientConfig config = clientConfig();
         final byte[] certificate =
                 Shell.output("cat", Hosts.CERTIFICATE.toString()).getBytes(StandardCharsets.US_ASCII);
         tunnel = new ProxyTunnel(certificate, Hosts.PROXY_NAME, login[0], login[1]);
@@ -156,6 +175,32 @@ final class HostsRun {
         require(tunnel.ask(false, "FG.LIST").startsWith("-NOAUTH"), "the proxy served a client without a login");
         workload.startLogClients(config, tunnel.port(), random);
         workload.awaitProgress();
+    }
+
+    private ClientConfig clientConfig() {
+        final String[] login = loginIn(Hosts.LOGIN);
+        final String nodes =
+                ConnectionString.parse(hosts.url()).sequencerEndpoints().orElseThrow();
+        return ClientConfig.of(driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY))
+                .withSequencer(nodes, Network.clientEgress())
+                .withGateway(GatewayDiscovery.channelOf(nodes, Duration.ofMinutes(1)))
+                .withCredentials(login[0], login[1]);
+    }
+
+    private void upgrade() {
+        for (int slot = 0; slot < servers.size(); slot++) {
+            servers.get(slot).stop();
+            hosts.upgrade(slot).start();
+            watch.awaitHealthy();
+            workload.awaitService();
+        }
+    }
+
+    /** The workload ends first, because a restore loses its writes and its leases. */
+    private void restore() {
+        finish();
+        step = Step.RESTORE.toString();
+        new RestoreStep(hosts, clientConfig()).run(summary);
     }
 
     private void startHolders() {
@@ -179,8 +224,8 @@ final class HostsRun {
         return Shell.output("cat", file.toString()).split(":");
     }
 
-    private void killHostOfBothLeaders(final boolean losesDisk, final Random random) {
-        final Member host = gatherLeaders(random);
+    private void killHostOfBothLeaders(final boolean losesDisk) {
+        final Member host = gatherLeaders();
         workload.awaitService();
         final long fromNs = System.nanoTime();
         host.kill();
@@ -199,7 +244,7 @@ final class HostsRun {
     }
 
     /** Pauses the host of one leader or the other, until the same host has both. */
-    private Member gatherLeaders(final Random random) {
+    private Member gatherLeaders() {
         Status status = watch.awaitHealthy();
         while (status.leaderOf(SEQUENCER) != status.leaderOf(GATEWAY)) {
             final Member host = servers.get(status.leaderOf(random.nextBoolean() ? SEQUENCER : GATEWAY));
@@ -239,8 +284,8 @@ final class HostsRun {
         });
     }
 
-    private static void expect(final String what, final Predicate<Status> isExpected) {
-        final Status status = Status.now();
+    private void expect(final String what, final Predicate<Status> isExpected) {
+        final Status status = Status.of(hosts);
         require(isExpected.test(status), "the status does not show " + what + ": " + status);
     }
 
@@ -251,7 +296,9 @@ final class HostsRun {
     }
 
     /** The gateway's leader stops after its followers, so that no election adds to some of the journals only. */
-    private List<String> check() {
+    private void finish() {
+        step = "shutdown";
+        workload.finish();
         supervisor.sleep(1_000);
         final int leader = watch.await(
                         "no lag",
@@ -259,19 +306,19 @@ final class HostsRun {
                                 && Set.copyOf(status.of(GATEWAY, "lag")).equals(Set.of("0")))
                 .leaderOf(GATEWAY);
         servers.stream()
-                .sorted(Comparator.comparing(server -> server.id() == leader))
+                .sorted(Comparator.comparing(server -> servers.indexOf(server) == leader))
                 .forEach(Member::stop);
         if (!writesResumeMs.isEmpty()) {
             summarizeDeaths();
         }
         final SortedMap<String, Path> journals = new TreeMap<>();
-        servers.forEach(server -> journals.put(server.toString(), server.journal()));
+        servers.forEach(server -> journals.put(server.toString(), Hosts.journalOf(server, servers)));
         final Path journal = journals.get(journals.firstKey());
-        final List<String> violations = new ArrayList<>(workload.check(workload.history(journal), journals, summary));
+        changes.summarize(summary);
         if (holders.areStarted()) {
             violations.addAll(holders.check(journal, summary));
         }
-        return violations;
+        violations.addAll(workload.check(workload.history(journal), journals, summary));
     }
 
     private void summarizeDeaths() {

@@ -21,14 +21,14 @@ record Status(int exitCode, List<String> lines) {
     static final String GATEWAY = "gateway";
 
     /** Runs the command in this process. */
-    static Status now() {
+    static Status of(final Hosts hosts) {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         final PrintStream text = new PrintStream(out, true, StandardCharsets.UTF_8);
         final int exitCode = Fencegate.run(
                 new Terminal(InputStream.nullInputStream(), text, text, Map.of()),
                 "status",
                 "--url",
-                Hosts.URL,
+                hosts.url(),
                 "--json");
         return new Status(exitCode, out.toString(StandardCharsets.UTF_8).lines().toList());
     }

@@ -17,11 +17,23 @@ enum Step {
     /** Another program fills the disk of each host in turn. */
     FULL_DISK,
     /** The holders' secret is replaced, and they have to log in again. */
-    ROTATION;
+    ROTATION,
+    /** The cluster goes from one host to 3, has hosts replaced, and goes to 5 and back to 3. */
+    RESIZE,
+    /** The same changes, with a kill of the command at each step. */
+    KILL_COMMAND,
+    /** The same changes, with a kill of a host at each step. */
+    KILL_HOST,
+    /** After the checks of the other steps, all disks are lost twice. */
+    RESTORE;
 
-    /** Returns whether the {@link Holders} keep their locks throughout this step. */
+    /** Returns whether the {@link Holders} write throughout this step. */
     boolean hasHolders() {
-        return compareTo(SLOW_DISK) >= 0;
+        return compareTo(SLOW_DISK) >= 0 && this != RESTORE;
+    }
+
+    boolean changesHosts() {
+        return this == RESIZE || this == KILL_COMMAND || this == KILL_HOST;
     }
 
     boolean delaysSyncs() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
+import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.TestPython;
 import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.host.SyncDelay;
@@ -19,11 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code chaos server}: with JVMs that are tuned for start-up, or as shipped with {@code -Pfull}. */
 @Tag("system")
 @ExtendWith(SharedClassData.class)
 class HostsIT {
+    private static final String RELEASE = "1da1b4e5";
+
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void aClusterFromTheManualLosesAHostAndNoWrite() {
@@ -40,6 +45,48 @@ class HostsIT {
                 "--only=slow-disk,hung-disk,full-disk,rotation", "--python=" + TestPython.findOrInstall(environment));
 
         assertTrue(summary.get("javaWrites") > 100 && summary.get("pythonWrites") > 100, summary::toString);
+    }
+
+    @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void holdersKeepTheirLocksThroughResizesAndNoTicketSurvivesARestore(@TempDir final Path environment) {
+        assertChangedAndRestored(run("--only=resize,restore", "--python=" + TestPython.findOrInstall(environment)), 5);
+    }
+
+    @Test
+    @Tag("full")
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void soDoThoseOfAClusterOfRelease1da1b4e5(@TempDir final Path environment, @TempDir final Path build) {
+        assumeNo(Network.obstacle());
+        final String release = System.getProperty("release." + RELEASE, build.toString());
+        if (release.equals(build.toString())) {
+            Shell.run("released/build", release, RELEASE);
+        }
+
+        assertChangedAndRestored(
+                run(
+                        "--only=resize,restore",
+                        "--release=" + release,
+                        "--python=" + TestPython.findOrInstall(environment)),
+                6);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill-command", "kill-host"})
+    @Tag("full")
+    @Timeout(value = 90, unit = TimeUnit.MINUTES)
+    void aRerunFinishesEachChangeAfterAKillAtEachStep(final String step, @TempDir final Path environment) {
+        final Map<String, Integer> summary = run("--only=" + step, "--python=" + TestPython.findOrInstall(environment));
+
+        // Four resizes for each of six steps, of which the first starts on one host; and three replacements.
+        assertEquals(6 * 4 - 1 + 3, summary.get("kills"), summary::toString);
+    }
+
+    private static void assertChangedAndRestored(final Map<String, Integer> summary, final int changes) {
+        assertEquals(changes, summary.get("changes"), summary::toString);
+        assertEquals(0, summary.get("holderFailures"), summary::toString);
+        assertEquals(2, summary.get("restores"), summary::toString);
+        assertEquals(10, summary.get("refusedTickets"), summary::toString);
     }
 
     private static void assumeNo(final String obstacle) {

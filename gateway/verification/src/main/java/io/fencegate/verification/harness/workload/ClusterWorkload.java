@@ -54,7 +54,7 @@ public final class ClusterWorkload {
     private final Map<Long, Long> statesByToken = new ConcurrentHashMap<>();
     private final Map<Case, Long> marked = new EnumMap<>(Case.class);
     private final Map<String, JournalHash> destroyed = new LinkedHashMap<>();
-    private final Map<String, Long> tokensLeftOut = new HashMap<>();
+    private final Map<String, Set<Long>> tokensLeftOut = new HashMap<>();
     private final Trims ledgerTrims = new Trims();
     private final Clients clients = new Clients();
     private final RemoteHistory history = new RemoteHistory(clients.recorder());
@@ -89,8 +89,8 @@ public final class ClusterWorkload {
     }
 
     /** Leaves a resource out of the checks, because the caller checks the writes of its only holder. */
-    public void leaveOut(final String resource, final long token) {
-        tokensLeftOut.put(resource, token);
+    public void leaveOut(final String resource, final Set<Long> tokens) {
+        tokensLeftOut.put(resource, tokens);
     }
 
     /** Waits until a lease, a write and a read that are all requested from now on succeed, and returns how long each took. */
@@ -174,7 +174,8 @@ public final class ClusterWorkload {
 
     /** Compares a journal with what the holders saw, adds the counts to a summary, and returns the violations. */
     private List<String> compare(final Path journal, final ResultLine summary) {
-        final Set<Long> trackedTokens = new HashSet<>(tokensLeftOut.values());
+        final Set<Long> trackedTokens = new HashSet<>();
+        tokensLeftOut.values().forEach(trackedTokens::addAll);
         trackers.forEach(tracker -> trackedTokens.add(tracker.grant().token()));
         final LogComparison comparison = new LogComparison(history.sent(), trackedTokens);
         comparison.read(journal);
