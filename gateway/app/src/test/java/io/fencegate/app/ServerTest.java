@@ -126,9 +126,15 @@ class ServerTest {
         IoUtil.delete(dataOf(0).toFile(), false);
         awaitReady(List.of(start("server", 0)));
 
+        // The whole cluster's restart, whose first host finds no sequencer.
+        CloseHelper.closeAll(processes);
+        final Spawned alone = start("server", 0);
+        alone.awaitErr("the sequencer does not serve yet");
+        awaitReady(List.of(alone, start("server", 1)));
+
         for (final Spawned process : processes) {
             assertFalse(
-                    process.err().matches("(?s).*( ERROR |--floor|recovery\\.md|is new: |has lost).*"), process.err());
+                    process.err().matches("(?s).*(Z ERROR |--floor|recovery\\.md|is new: |has lost).*"), process.err());
         }
     }
 

@@ -54,6 +54,7 @@ final class CheckInAgent {
     private long succeededMs = RegistryCheck.nowMs();
     private long retryMs = TICK_MS;
     private boolean hasWarned;
+    private boolean isLate;
 
     private record Reporter(
             Site site, Server server, CheckInState first, CheckInSession session, LongSupplier position) {}
@@ -86,8 +87,8 @@ final class CheckInAgent {
             registry.close();
             return;
         }
-        hasWarned = wait.isZero();
-        isReachable = !hasWarned;
+        isLate = wait.isZero();
+        isReachable = !isLate;
         registry.moveToBackground();
         thread.start();
         try {
@@ -237,8 +238,9 @@ final class CheckInAgent {
         isReachable = true;
         succeededMs = RegistryCheck.nowMs();
         retryMs = TICK_MS;
-        if (hasWarned) {
+        if (hasWarned || isLate) {
             hasWarned = false;
+            isLate = false;
             ServerLog.writeLater(Level.INFO, "checked in with the sequencer");
         }
     }

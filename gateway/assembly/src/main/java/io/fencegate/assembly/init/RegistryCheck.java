@@ -1,5 +1,8 @@
 package io.fencegate.assembly.init;
 
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.registry.NewFloor;
 import io.fencegate.assembly.registry.Registry;
 import io.fencegate.assembly.registry.Site;
@@ -252,9 +255,19 @@ final class RegistryCheck {
         } catch (final RuntimeException failed) {
             // Also if the client's media driver cannot start.
             hasFailed = true;
-            notices.accept(RefusalText.unchecked(failed.getMessage()));
+            notices.accept(
+                    isSequencerStarting(failed)
+                            ? "the sequencer does not serve yet, so the gateway checks in with it later"
+                            : RefusalText.unchecked(failed.getMessage()));
             return Optional.empty();
         }
+    }
+
+    /** A cluster's first host starts before its sequencer has a majority. {@link CheckInAgent} warns if that lasts. */
+    private boolean isSequencerStarting(final RuntimeException failed) {
+        return !site.configuration().get(Settings.CLUSTER_MEMBERS).isEmpty()
+                && failed instanceof CommandException silence
+                && silence.exitCode() == ExitCode.NOT_REACHABLE;
     }
 
     static long nowMs() {
