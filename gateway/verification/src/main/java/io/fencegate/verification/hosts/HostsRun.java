@@ -198,9 +198,10 @@ final class HostsRun {
 
     /** The workload ends first, because a restore loses its writes and its leases. */
     private void restore() {
+        final ClientConfig config = clientConfig();
         finish();
         step = Step.RESTORE.toString();
-        new RestoreStep(hosts, clientConfig()).run(summary);
+        new RestoreStep(hosts, config).run(summary);
     }
 
     private void startHolders() {
