@@ -1,16 +1,22 @@
 package io.fencegate.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,6 +85,52 @@ class HostChangesTest {
         assertEquals(List.of(0, 0), List.of(restarted.awaitExit(), second.awaitExit()));
         call(3, "", "renew " + ticket);
         assertEquals("one\ntwo\nthree\n", call(3, "", "read orders --all").out());
+    }
+
+    @Test
+    @Tag("full")
+    void aFirstHostThatHasForgottenTheResizeNeverServesAlone() throws Exception {
+        expect(0, "REQUESTED", "server create --members " + list(0) + " --dir " + dataOf(0));
+        Spawned first = start(0, 0);
+        awaitReady(first);
+        first.close();
+        final Path snapshot = directory.resolve("snapshot");
+        assertEquals(
+                0,
+                new ProcessBuilder("cp", "-a", dataOf(0).toString(), snapshot.toString())
+                        .start()
+                        .waitFor());
+        first = start(0, 0);
+        awaitReady(first);
+        start(1, 0, 1, 2).awaitErr("because the cluster does not list it");
+        start(2, 0, 1, 2).awaitErr("because the cluster does not list it");
+        try (DatagramSocket taken =
+                new DatagramSocket(port + 2 * PORTS_APART + 2, InetAddress.getByName("127.0.0.1"))) {
+            expect(2, "endpoint=127.0.0.1:" + taken.getLocalPort(), "server resize " + list(0, 1, 2));
+        }
+        final String ticket = call(0, "", "acquire orders --ttl 1h").out().strip();
+        expect(0, "RESIZED", "server resize " + list(0, 1, 2));
+        call(1, "one\n", "write orders --ticket " + ticket);
+
+        for (final boolean isRolledBack : new boolean[] {true, false}) {
+            first.kill();
+            IoUtil.delete(dataOf(0).toFile(), false);
+            if (isRolledBack) {
+                Files.move(snapshot, dataOf(0));
+            } else {
+                expect(0, "REQUESTED", "server create --members " + list(0) + " --dir " + dataOf(0));
+            }
+            Await.slowlyUntil(
+                    () -> InProcess.run("status", "--url", "fencegate://" + list(1))
+                                    .exitCode()
+                            == 1,
+                    () -> "the others serve without it");
+            first = start(0, 0);
+            awaitReady(first);
+
+            assertFalse(first.err().contains("members=1 "), first.err());
+            assertEquals("one\n", call(0, "", "read orders --all").out());
+        }
     }
 
     private Spawned start(final int host, final int... members) throws IOException {

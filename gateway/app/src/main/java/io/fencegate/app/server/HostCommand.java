@@ -74,6 +74,7 @@ public final class HostCommand extends ServerCommand {
     private CheckWaitOption checkWait;
 
     private int node;
+    private List<String> listedHosts;
     private FloorReport floor;
     private boolean awaitsResize;
     private volatile HostServer server;
@@ -94,6 +95,7 @@ public final class HostCommand extends ServerCommand {
     @Override
     protected Configuration withDefaults(final Configuration given, final Path directory) {
         floor = new FloorReport(directory);
+        listedHosts = given.get(Settings.CLUSTER_MEMBERS);
         final HostFiles files = new HostFiles(directory);
         final Optional<HostSlot> beforeResize = files.slotBeforeResize(given.get(Settings.CLUSTER_MEMBERS));
         awaitsResize = beforeResize.isPresent();
@@ -173,7 +175,8 @@ public final class HostCommand extends ServerCommand {
                         directory,
                         components));
         server = new HostServer(
-                new HostSetup(configuration, directory, node, checkWait.duration(), terminal()), components);
+                new HostSetup(configuration, directory, listedHosts, node, checkWait.duration(), terminal()),
+                components);
         return server.start(proxy);
     }
 }

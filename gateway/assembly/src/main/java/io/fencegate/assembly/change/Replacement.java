@@ -100,6 +100,7 @@ public final class Replacement {
                             + ". To replace several hosts at once, use server resize");
         }
         survey.requireUpgraded();
+        survey.requireSameSecrets(client, newHost);
         final HostList next =
                 survey.current().replacing(slot, newHost, survey.current().version() + 1);
         for (final String host : others) {

@@ -66,7 +66,7 @@ public final class Resize {
         // The copy may have taken hours.
         final Survey latest = Survey.of(client, hosts);
         requireServing(latest);
-        target.forEach(host -> latest.require(client, host));
+        target.forEach(host -> latest.requireSameSecrets(client, host));
         final HostList winner = finish(latest, plan);
         if (!Set.copyOf(winner.members()).equals(Set.copyOf(target))) {
             throw new CommandException(
@@ -96,7 +96,8 @@ public final class Resize {
                         client,
                         plan.members(),
                         Request.PREPARE,
-                        host -> preparation(plan, plan.members().indexOf(host)))
+                        host -> preparation(plan, plan.members().indexOf(host))
+                                .with("isNew", survey.current().slotOf(host) < 0))
                 .awaitAll();
         new Responses(client, leaving(survey, plan), Request.PREPARE, host -> preparation(plan, -1)).awaitQuietly();
     }

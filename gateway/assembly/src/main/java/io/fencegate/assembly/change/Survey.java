@@ -121,6 +121,16 @@ record Survey(Map<String, HostState> states, HostList current) {
         }
     }
 
+    /** Throws unless a host has the logins and keys of one that serves. Without a live key, its sequencer node stops. */
+    void requireSameSecrets(final ControlClient client, final String host) {
+        final String secrets = require(client, host).secrets();
+        if (ready().stream().noneMatch(member -> states.get(member).secrets().equals(secrets))) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    host + " has a different secret file, so nothing was changed; copy the current one to every host");
+        }
+    }
+
     /** Throws unless every host has a release that knows of changes, and the cluster can no longer go back. */
     void requireUpgraded() {
         final int level =

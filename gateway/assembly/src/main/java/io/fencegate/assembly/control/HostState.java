@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
  * @param gatewayCluster the ID that a copy of its journal must name, or 0 if it has no open journal
  * @param decided the ID of the plan that it knows to have retired the sequencer, or 0
  * @param hasFinalStates whether it has stored those for that plan
+ * @param secrets fingerprints of its secret file and seal keys
  * @param plans of the resizes that it is prepared for
  */
 public record HostState(
@@ -22,6 +23,7 @@ public record HostState(
         long gatewayCluster,
         long decided,
         boolean hasFinalStates,
+        String secrets,
         List<HostList> plans) {
     /** How far a host has come. The names are sent. */
     public enum Status {
@@ -59,6 +61,7 @@ public record HostState(
                 .with("gatewayCluster", gatewayCluster)
                 .with("decided", decided)
                 .with("hasFinalStates", hasFinalStates)
+                .with("secrets", secrets)
                 .with("plans", plans.stream().map(HostList::toString).collect(Collectors.joining("\n")));
     }
 
@@ -70,6 +73,7 @@ public record HostState(
                 message.number("gatewayCluster"),
                 message.number("decided"),
                 Boolean.parseBoolean(message.text("hasFinalStates")),
+                message.text("secrets"),
                 message.text("plans").lines().map(HostList::parse).toList());
     }
 }

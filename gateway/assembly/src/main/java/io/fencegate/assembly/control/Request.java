@@ -7,8 +7,10 @@ package io.fencegate.assembly.control;
 public enum Request {
     /** Responds with a {@link HostState}. */
     STATE,
-    /** Stores a plan, and the host's {@code slot} in it, or -1. */
+    /** Stores a plan, and the host's {@code slot} in it, or -1. A host that {@code isNew} first checks that it could serve. */
     PREPARE,
+    /** Sends a {@code number} to the Raft ports of the host in a {@code slot} of the plan. */
+    PROBE,
     /** Makes a pass of copying the journal from {@code donors}. */
     COPY,
     /**

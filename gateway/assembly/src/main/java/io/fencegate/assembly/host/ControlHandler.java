@@ -34,13 +34,15 @@ final class ControlHandler implements AutoCloseable {
     private final Host host;
     private final ListFollower follower;
     private final ResizeFiles resize;
+    private final Preflight preflight;
     private final JournalCopy copy;
     private volatile long lastStepNs = System.nanoTime();
 
     /** Guarded by the host. */
     private boolean isWarm;
 
-    ControlHandler(final Host host, final ListFollower follower, final ResizeFiles resize) {
+    ControlHandler(final Host host, final ListFollower follower, final ResizeFiles resize, final Preflight preflight) {
+        this.preflight = preflight;
         this.host = host;
         this.follower = follower;
         this.resize = resize;
@@ -50,6 +52,10 @@ final class ControlHandler implements AutoCloseable {
     Message handle(final Request request, final Message message) {
         if (request == Request.STATE) {
             return host.state().toMessage();
+        }
+        if (request == Request.FOLLOW && host.slot().list().equals(message.list())) {
+            // Hosts show each other their list while one is missing, which is no step of a change.
+            return Message.EMPTY;
         }
         stepsUnderWay.incrementAndGet();
         try {
@@ -73,7 +79,12 @@ final class ControlHandler implements AutoCloseable {
     private Message take(final Request request, final HostList list, final Message message) {
         return switch (request) {
             case STATE -> host.state().toMessage();
-            case PREPARE -> prepare(new HostSlot(list, (int) message.number("slot")));
+            case PREPARE ->
+                prepare(new HostSlot(list, (int) message.number("slot")), Boolean.parseBoolean(message.text("isNew")));
+            case PROBE -> {
+                Preflight.sendProbe(list.members().get((int) message.number("slot")), message.number("number"));
+                yield Message.EMPTY;
+            }
             case COPY -> copy(list, message);
             case RETIRE_SEQUENCER -> retireSequencer(list);
             case RETIRE_GATEWAY -> retireGateway(list);
@@ -86,13 +97,17 @@ final class ControlHandler implements AutoCloseable {
         };
     }
 
-    private Message prepare(final HostSlot plan) {
+    private Message prepare(final HostSlot plan, final boolean isNew) {
         synchronized (host) {
             requireBefore(plan.list());
             if (resize.plan(plan.list().plan())
                     .filter(stored -> stored.node() != plan.node())
                     .isPresent()) {
                 throw new CommandException(ExitCode.USAGE, "is listed twice, under different names");
+            }
+            if (isNew && host.slot().list().cluster() == 0) {
+                follower.awaitResize(plan.list());
+                preflight.checkHost(plan);
             }
             resize.storePlan(plan);
             return Message.EMPTY;
@@ -108,6 +123,7 @@ final class ControlHandler implements AutoCloseable {
                     NodeWarmUp.run(resize.warmUp());
                 }
                 copy.update(donorsOf(message), message.number("gatewayCluster"), LogPoint.NONE);
+                preflight.checkDisk();
             }
             return Message.EMPTY;
         }

@@ -95,6 +95,7 @@ final class Host implements AutoCloseable {
                 gateway.isPresent() ? files.gatewayCluster(own.node()) : 0,
                 staged.map(HostList::plan).orElseGet(this::retiredFor),
                 staged.isPresent(),
+                setup.secrets(),
                 plans);
     }
 

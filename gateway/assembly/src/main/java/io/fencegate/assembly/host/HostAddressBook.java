@@ -45,7 +45,8 @@ final class HostAddressBook {
         return MemberConfig.address(first.host(), first.port());
     }
 
-    private static MemberAddress node(final String address) {
+    /** Takes an entry of {@code sequencer.members}. */
+    static MemberAddress node(final String address) {
         final HostPort first = HostPort.parse("a node", address, 0);
         final int port = first.port();
         return new MemberAddress(first.host(), port, port + 1, port + 2, port + 3, port + 4);

@@ -120,7 +120,8 @@ public final class HostServer {
     private void followChanges() {
         final ResizeFiles resize = new ResizeFiles(setup.directory());
         final ListFollower follower = new ListFollower(host, resize, client);
-        final ControlHandler handler = components.add(new ControlHandler(host, follower, resize));
+        final ControlHandler handler =
+                components.add(new ControlHandler(host, follower, resize, new Preflight(setup, client)));
         final HostPort own = HostPort.parse("member", host.slot().address(), 0);
         final Configuration bound =
                 OwnAddress.awaitOfNode(setup.configuration(), Settings.SEQUENCER_MEMBERS, setup.node(), components);

@@ -1,26 +1,51 @@
 package io.fencegate.assembly.host;
 
+import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.control.HostList;
+import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.core.grant.SealKey;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * What the operator has given a host, which no change of the cluster affects. Immutable.
  *
  * @param configuration its settings at the start
  * @param directory its data directory
+ * @param listedHosts the hosts that the operator has listed, also if a stored list has taken their place
  * @param node its index in the members of those settings
  * @param checkWait how long to wait for the sequencer's registry before going on without it
  * @param terminal receives notices
  */
-public record HostSetup(Configuration configuration, Path directory, int node, Duration checkWait, Terminal terminal) {
+public record HostSetup(
+        Configuration configuration,
+        Path directory,
+        List<String> listedHosts,
+        int node,
+        Duration checkWait,
+        Terminal terminal) {
     /** Returns false if the roles have lists of their own, which cannot be changed. */
     boolean canChange() {
         return !configuration.get(Settings.CLUSTER_MEMBERS).isEmpty();
+    }
+
+    /** Returns fingerprints of the secret file and the seal keys as they are now; empty if a file is unusable. */
+    String secrets() {
+        try {
+            final List<Long> keys = SealKeyFile.configured(configuration).stream()
+                    .flatMap(file -> file.all().stream())
+                    .map(SealKey::fingerprint)
+                    .toList();
+            return ClusterSecret.fingerprint(configuration) + keys;
+        } catch (final CommandException unusable) {
+            return "";
+        }
     }
 
     HostSlot givenSlot() {

@@ -4,13 +4,17 @@ import io.fencegate.assembly.change.Resize;
 import io.fencegate.assembly.control.ControlClient;
 import io.fencegate.assembly.control.HostList;
 import io.fencegate.assembly.control.HostState;
+import io.fencegate.assembly.control.Message;
+import io.fencegate.assembly.control.Request;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.FailureText;
 import io.fencegate.assembly.output.ServerLog;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -19,7 +23,8 @@ import org.slf4j.event.Level;
 
 /**
  * Asks the other hosts for their lists while this one does not serve. That is how it learns of a change that it has
- * missed. It also finishes a resize whose command has gone, because the cluster serves nobody until then.
+ * missed. While another host is missing, it shows that one the list, because a directory that is lost or rolled back may
+ * know of no other host. It also finishes a resize whose command has gone, because the cluster serves nobody until then.
  *
  * <p>It has a thread of its own.
  */
@@ -36,6 +41,7 @@ final class HostWatch implements AutoCloseable {
     private final ControlClient client;
     private final LongSupplier idleNs;
     private final Thread thread = new Thread(this::run, "host-watch");
+    private final Map<String, Future<Message>> shown = new HashMap<>();
     private volatile boolean isClosed;
     private String reported = "";
 
@@ -57,6 +63,10 @@ final class HostWatch implements AutoCloseable {
 
     /** Asks once, starts the host's servers unless the others show that it must not, and goes on in the background. */
     void start() {
+        if (host.slot().list().members().size() == 1) {
+            // Alone it is a majority. If it has been resized and has forgotten that, the others need time to tell it.
+            sleep(2 * INTERVAL_NS);
+        }
         if (!compare()) {
             host.run();
         }
@@ -77,6 +87,9 @@ final class HostWatch implements AutoCloseable {
                     compare();
                     finishAbandonedResize();
                 }
+                if (!isClosed && host.nodes().filter(HostNodes::lacksPeer).isPresent()) {
+                    showList();
+                }
             } catch (final RuntimeException failed) {
                 warn(failed instanceof CommandException ? failed.getMessage() : FailureText.describe(failed));
             }
@@ -86,9 +99,7 @@ final class HostWatch implements AutoCloseable {
     /** Returns whether the host waits, or has been given another place. */
     private boolean compare() {
         final HostSlot own = host.slot();
-        final Map<String, HostState> states = client.statesOf(Stream.concat(Stream.of(own), resize.plans().stream())
-                .flatMap(slot -> ListFollower.othersOf(slot).stream())
-                .toList());
+        final Map<String, HostState> states = client.statesOf(hostsToAsk(own));
         final long cluster = own.list().cluster();
         final List<HostList> lists = states.values().stream()
                 .map(HostState::list)
@@ -109,12 +120,44 @@ final class HostWatch implements AutoCloseable {
         }
     }
 
+    private List<String> hostsToAsk(final HostSlot own) {
+        return Stream.of(
+                        own.list().members().stream(),
+                        setup.listedHosts().stream(),
+                        follower.hostsToAsk().stream(),
+                        resize.plans().stream().flatMap(plan -> ListFollower.othersOf(plan).stream()))
+                .flatMap(hosts -> hosts)
+                .filter(other -> !other.equals(own.address()))
+                .toList();
+    }
+
+    private void showList() {
+        final HostSlot own = host.slot();
+        if (own.list().order() == 0 || own.list().cluster() == 0) {
+            return;
+        }
+        // No host is waited for, so a dead one delays no other.
+        shown.values().removeIf(Future::isDone);
+        for (final String other : ListFollower.othersOf(own)) {
+            shown.computeIfAbsent(other, idle -> client.start(other, Request.FOLLOW, Message.EMPTY.with(own.list())));
+        }
+    }
+
+    private static void sleep(final long durationNs) {
+        final long startNs = System.nanoTime();
+        while (System.nanoTime() - startNs < durationNs) {
+            LockSupport.parkNanos(durationNs / 10);
+        }
+    }
+
     private boolean compareAsEmpty(final HostSlot own, final List<HostList> lists, final boolean haveAllResponded) {
         if (lists.isEmpty()) {
-            if (haveAllResponded && !host.hasJournal()) {
+            final boolean knowsOfCluster =
+                    follower.isAwaitingResize() || !follower.hostsToAsk().isEmpty();
+            if (haveAllResponded && !host.hasJournal() && !knowsOfCluster) {
                 host.runAsGiven();
             }
-            return false;
+            return knowsOfCluster;
         }
         final boolean isListed = own.list().order() > 0
                 || lists.stream()
@@ -123,7 +166,7 @@ final class HostWatch implements AutoCloseable {
                                         && list.slotOf(own.address()) == own.node());
         if (isListed) {
             host.run();
-        } else {
+        } else if (!follower.isAwaitingResize()) {
             follower.await(ListFollower.toBeAdded(lists.get(0)));
         }
         return true;

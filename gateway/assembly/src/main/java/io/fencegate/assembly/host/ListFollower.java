@@ -26,6 +26,8 @@ final class ListFollower {
     private final ResizeFiles resize;
     private final ControlClient client;
     private String reported = "";
+    private volatile List<String> hostsToAsk = List.of();
+    private volatile boolean isAwaitingResize;
 
     ListFollower(final Host host, final ResizeFiles resize, final ControlClient client) {
         this.host = host;
@@ -48,6 +50,7 @@ final class ListFollower {
             if (host.removal().isPresent() || hasLog && own.list().epoch() > list.epoch()) {
                 return;
             }
+            hostsToAsk = list.members();
             if (hasLog && own.list().epoch() == list.epoch()) {
                 followReplacement(own, list);
             } else if (!tryFound(list)) {
@@ -56,12 +59,25 @@ final class ListFollower {
         }
     }
 
-    /** Has an empty host wait without servers, which could be taken for those of a listed host. */
+    /** Returns the hosts of the last list that this host was shown, which its own may lack. */
+    List<String> hostsToAsk() {
+        return hostsToAsk;
+    }
+
+    /** Has a new host wait for a resize, also if no host of its own list has a cluster. */
+    void awaitResize(final HostList plan) {
+        isAwaitingResize = true;
+        await("for the resize to members=" + plan.membersText());
+    }
+
+    boolean isAwaitingResize() {
+        return isAwaitingResize;
+    }
+
+    /** Has the host wait without servers. They could be taken for those of a listed host, or serve an ended epoch. */
     void await(final String reason) {
         synchronized (host) {
-            if (host.slot().list().cluster() == 0) {
-                host.stop();
-            }
+            host.stop();
             if (!reason.equals(reported)) {
                 reported = reason;
                 ServerLog.writeLater(Level.INFO, "this host is waiting " + reason);
