@@ -1,5 +1,6 @@
 package io.fencegate.cluster;
 
+import io.aeron.cluster.RecordingLog;
 import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
@@ -193,13 +194,20 @@ final class NodeContexts {
                 .leaderHeartbeatTimeoutNs(TimeUnit.MILLISECONDS.toNanos(timings.heartbeatTimeoutMs()))
                 .electionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(timings.electionTimeoutMs()))
                 .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(timings.heartbeatIntervalMs()))
-                .startupCanvassTimeoutNs(TimeUnit.MILLISECONDS.toNanos(timings.startupCanvassMs()))
+                .startupCanvassTimeoutNs(TimeUnit.MILLISECONDS.toNanos(startupCanvassMs()))
                 .random(nominations)
                 .clusterClock(clock)
                 .epochClock(clock)
                 .threadFactory(threadFactory(ClusterThread.CONSENSUS))
                 .errorHandler(errorHandler)
                 .terminationHook(terminationHook);
+    }
+
+    /** Clients wait for the founders of an epoch, whose logs are all empty. So a majority does not wait for the rest. */
+    private long startupCanvassMs() {
+        final boolean isFounding = config.topology().epoch() > 0
+                && new File(directories.cluster(), RecordingLog.RECORDING_LOG_FILE_NAME).length() == 0;
+        return isFounding ? 2 * config.timings().heartbeatTimeoutMs() : config.timings().startupCanvassMs();
     }
 
     ClusteredServiceContainer.Context container(

@@ -161,6 +161,9 @@ public final class HostCommand extends ServerCommand {
                     .printNotice("the cluster keeps its hosts until you run fencegate server resize: members="
                             + String.join(",", members));
         }
+        if (!awaitsResize && !listedHosts.isEmpty() && !listedHosts.equals(members)) {
+            terminal().printNotice("the stored list takes the place of --members: members=" + String.join(",", members));
+        }
         final List<StatusReport> others = HostChecks.askOthers(members, node);
         if (new HostFiles(directory).slot().isEmpty()) {
             HostChecks.requireSameOrder(members, others);

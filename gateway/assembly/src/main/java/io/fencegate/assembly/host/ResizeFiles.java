@@ -137,7 +137,9 @@ record ResizeFiles(Path directory) {
         }
         // The registry has the stamp of the slot's earlier host.
         site.checkIns().update(state -> state.with(Intent.RESEED));
-        DataDirectory.markJournal(directory);
+        if (site.stored().exists()) {
+            DataDirectory.markJournal(directory);
+        }
         new HostFiles(directory).store(slot);
         list(home(), "plan-.*").forEach(plan -> IoUtil.delete(plan.toFile(), false));
         IoUtil.delete(home().toFile(), false);

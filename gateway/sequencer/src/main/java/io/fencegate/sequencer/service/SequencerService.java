@@ -265,7 +265,10 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     @Override
     public void onKeys(final SealKeyState snapshotKeys) {
-        restoredKeys = snapshotKeys;
+        // The position is one of the old log, and this one never needs a key that was retired there.
+        restoredKeys = isLoadingOrigin
+                ? new SealKeyState(snapshotKeys.revision(), snapshotKeys.fingerprints(), 0, snapshotKeys.last())
+                : snapshotKeys;
     }
 
     @Override
