@@ -79,7 +79,37 @@ class ReleasedHostSamplesTest extends ReleasedSamples {
         assertRecords("backup.csv", drill, upToTheEndOf("backup.csv"));
     }
 
-    /** The steps are those of "Restore a cluster" in the manual. */
+    @Test
+    @Tag("full")
+    void serverRestoreTakesTheBackup() throws Exception {
+        unpack("backup");
+        final String backups = directory.resolve("backups").toString();
+        final String[] restore = {"server", "restore", backups, "--node=1", "--dir=" + hosts.data(1)};
+        final String restored = call("", restore);
+        assertTrue(restored.contains(" grantDelayMs=86460000 rules=restored"), restored);
+        call("", "server", "restore", backups, "--node=1", "--dir=" + hosts.data(1), "--grant-delay=0s");
+
+        hosts.start(THIS_RELEASE, "server", 0, 1, 2);
+
+        hosts.awaitHealthy();
+        assertOutputs();
+        assertBookmarksResume();
+        assertThePrefixHolds();
+        assertRefused("STALE_TOKEN|BAD_SEAL", "late", "write", "held-2", "--ticket", ticket("held-2"));
+    }
+
+    @Test
+    void serverRestoreKeepsEveryRecordOfASurvivor() throws Exception {
+        unpack("hosts");
+
+        final String restored =
+                call("", "server", "restore", hosts.data(2).toString(), "--node=2", "--dir=" + hosts.data(2));
+
+        assertTrue(restored.contains(" grantDelayMs=86460000 rules=missing"), restored);
+        assertRecords("host2.csv", hosts.member(2), upToTheEndOf("host2.csv"));
+    }
+
+    /** The steps are those that the manual of that release has. */
     @Test
     @Tag("full")
     void theBackupAndTheSecretFileRestoreALostCluster() throws Exception {
