@@ -7,6 +7,7 @@ import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.ServerLog;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.registry.Site;
+import io.fencegate.assembly.restore.TtlHistory;
 import io.fencegate.assembly.threads.Pinning;
 import io.fencegate.replica.service.ReplicaService;
 import io.fencegate.sequencer.SequencerNode;
@@ -96,7 +97,13 @@ final class Host implements AutoCloseable {
                 staged.map(HostList::plan).orElseGet(this::retiredFor),
                 staged.isPresent(),
                 setup.secrets(),
-                plans);
+                plans,
+                TtlHistory.of(setup.directory()));
+    }
+
+    /** Stores the TTLs of {@link HostState#ttls}. */
+    void inheritTtls(final String ttls) {
+        TtlHistory.inherit(setup.directory(), ttls);
     }
 
     /** Throws what keeps the host from serving. */

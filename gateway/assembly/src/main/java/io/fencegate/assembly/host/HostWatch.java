@@ -100,6 +100,7 @@ final class HostWatch implements AutoCloseable {
     private boolean compare() {
         final HostSlot own = host.slot();
         final Map<String, HostState> states = client.statesOf(hostsToAsk(own));
+        states.values().forEach(state -> host.inheritTtls(state.ttls()));
         final long cluster = own.list().cluster();
         final List<HostList> lists = states.values().stream()
                 .map(HostState::list)

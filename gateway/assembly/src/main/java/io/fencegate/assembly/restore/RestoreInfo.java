@@ -74,7 +74,7 @@ public record RestoreInfo(List<String> hosts, Map<Long, Long> ttlsMs, List<Strin
         valuesOf("ttl ", lines).stream()
                 .filter(value -> value.matches("\\d{1,9} \\d{1,9}"))
                 .map(value -> value.split(" "))
-                .forEach(words -> ttlsMs.put(Long.valueOf(words[0]), Long.valueOf(words[1])));
+                .forEach(words -> ttlsMs.merge(Long.valueOf(words[0]), Long.valueOf(words[1]), Math::max));
         return new RestoreInfo(valuesOf("host ", lines), ttlsMs, valuesOf("sequencer ", lines));
     }
 

@@ -71,7 +71,10 @@ public final class RestoreInfoWriter implements AutoCloseable {
             return;
         }
         try {
-            current.write(directory);
+            synchronized (TtlHistory.LOCK) {
+                current = current.withTtls(TtlHistory.stored(directory).ttlsMs());
+                current.write(directory);
+            }
             stored = current;
             hasWarned = false;
         } catch (final IOException unwritable) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,17 @@ class RestoreInfoWriterTest {
         writer.update();
 
         assertFalse(Files.exists(directory.resolve(RestoreInfo.NAME)));
+    }
+
+    @Test
+    void aHostThatJoinsKeepsTheTtlsOfTheOthers(@TempDir final Path other) throws IOException {
+        new RestoreInfo(List.of("b:1"), Map.of(3L, 3_600_000L), List.of()).write(other);
+        final RestoreInfoWriter writer = writerOn(5);
+
+        TtlHistory.inherit(directory, TtlHistory.of(other) + "\nttl 3 50");
+        writer.update();
+
+        assertEquals(Map.of(3L, 3_600_000L, 5L, 0L), RestoreInfo.read(directory).ttlsMs());
     }
 
     @Test
