@@ -12,7 +12,7 @@ import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.host.HostFiles;
 import io.fencegate.assembly.host.HostServer;
 import io.fencegate.assembly.host.HostSetup;
-import io.fencegate.assembly.host.HostSlot;
+import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.init.Creation;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;

@@ -1,5 +1,6 @@
 package io.fencegate.assembly.host;
 
+import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.control.HostList;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;

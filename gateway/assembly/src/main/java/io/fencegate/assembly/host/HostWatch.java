@@ -1,5 +1,6 @@
 package io.fencegate.assembly.host;
 
+import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.change.Resize;
 import io.fencegate.assembly.control.ControlClient;
 import io.fencegate.assembly.control.HostList;

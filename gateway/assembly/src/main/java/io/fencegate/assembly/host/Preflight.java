@@ -1,5 +1,6 @@
 package io.fencegate.assembly.host;
 
+import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;

@@ -97,7 +97,7 @@ public final class ClusterRestore {
             OldHostCheck.requireStopped(
                     configuration,
                     Stream.concat(Stream.of(source), own.stream())
-                            .flatMap(each -> each.info().hosts().stream())
+                            .flatMap(RestoreSource::knownHosts)
                             .toList());
             if (!source.isBackup() && !Files.isSameFile(source.home(), directory)) {
                 held.add(DataDirectory.lock(source.home(), "server"));

@@ -1,5 +1,7 @@
 package io.fencegate.assembly.restore;
 
+import io.fencegate.assembly.control.HostSlot;
+import java.util.stream.Stream;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
@@ -65,6 +67,13 @@ record RestoreSource(Path home, Path journal, boolean isBackup, RestoreInfo info
                     final Path home = isBare ? directory : RestoreInfo.homeOf(journal);
                     return new RestoreSource(home, journal, false, infoIn(home, notices));
                 });
+    }
+
+    /** Returns the hosts of the source's cluster. A host that has left it also knows those that went on without it. */
+    Stream<String> knownHosts() {
+        final Stream<String> successors =
+                HostSlot.read(home.resolve("removed")).stream().flatMap(slot -> slot.list().members().stream());
+        return Stream.concat(info.hosts().stream(), successors);
     }
 
     /** Makes a verified copy with a token floor, as the first journal of a new cluster. Returns its last position. */

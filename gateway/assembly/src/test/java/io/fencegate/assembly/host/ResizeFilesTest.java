@@ -1,5 +1,6 @@
 package io.fencegate.assembly.host;
 
+import io.fencegate.assembly.control.HostSlot;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,6 +1,5 @@
-package io.fencegate.assembly.host;
+package io.fencegate.assembly.control;
 
-import io.fencegate.assembly.control.HostList;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.cluster.membership.SyncedFile;
@@ -29,8 +28,8 @@ public record HostSlot(HostList list, int node) {
         return list.members().get(node);
     }
 
-    /** Throws VIOLATION if the file is damaged. */
-    static Optional<HostSlot> read(final Path file) {
+    /** Returns what a file holds, if it exists. Throws VIOLATION if it is damaged. */
+    public static Optional<HostSlot> read(final Path file) {
         final Matcher line;
         try {
             line = LINE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
@@ -48,7 +47,8 @@ public record HostSlot(HostList list, int node) {
         return Optional.of(new HostSlot(HostList.parse(line.group(3)), Integer.parseInt(line.group(2))));
     }
 
-    void write(final Path file) {
+    /** Replaces a file atomically and durably. */
+    public void write(final Path file) {
         final String fields = "format=1 node=" + node + " " + list;
         try {
             SyncedFile.replace(file, (fields + " crc=" + crcOf(fields) + "\n").getBytes(StandardCharsets.ISO_8859_1));
