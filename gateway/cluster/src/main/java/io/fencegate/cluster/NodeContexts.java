@@ -1,6 +1,5 @@
 package io.fencegate.cluster;
 
-import io.aeron.cluster.RecordingLog;
 import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
@@ -8,6 +7,7 @@ import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.Configuration;
@@ -207,7 +207,9 @@ final class NodeContexts {
     private long startupCanvassMs() {
         final boolean isFounding = config.topology().epoch() > 0
                 && new File(directories.cluster(), RecordingLog.RECORDING_LOG_FILE_NAME).length() == 0;
-        return isFounding ? 2 * config.timings().heartbeatTimeoutMs() : config.timings().startupCanvassMs();
+        return isFounding
+                ? 2 * config.timings().heartbeatTimeoutMs()
+                : config.timings().startupCanvassMs();
     }
 
     ClusteredServiceContainer.Context container(

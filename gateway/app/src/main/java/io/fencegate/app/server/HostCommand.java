@@ -8,11 +8,11 @@ import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.host.HostFiles;
 import io.fencegate.assembly.host.HostServer;
 import io.fencegate.assembly.host.HostSetup;
-import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.init.Creation;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
@@ -162,7 +162,8 @@ public final class HostCommand extends ServerCommand {
                             + String.join(",", members));
         }
         if (!awaitsResize && !listedHosts.isEmpty() && !listedHosts.equals(members)) {
-            terminal().printNotice("the stored list takes the place of --members: members=" + String.join(",", members));
+            terminal()
+                    .printNotice("the stored list takes the place of --members: members=" + String.join(",", members));
         }
         final List<StatusReport> others = HostChecks.askOthers(members, node);
         if (new HostFiles(directory).slot().isEmpty()) {

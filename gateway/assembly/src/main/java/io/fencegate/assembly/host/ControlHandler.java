@@ -1,8 +1,8 @@
 package io.fencegate.assembly.host;
 
-import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.control.FinalStates;
 import io.fencegate.assembly.control.HostList;
+import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.control.Message;
 import io.fencegate.assembly.control.Request;
 import io.fencegate.assembly.output.CommandException;

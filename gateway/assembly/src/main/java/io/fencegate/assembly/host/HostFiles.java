@@ -1,7 +1,7 @@
 package io.fencegate.assembly.host;
 
-import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.control.HostList;
+import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.output.CommandException;

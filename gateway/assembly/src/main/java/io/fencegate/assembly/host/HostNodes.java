@@ -1,9 +1,9 @@
 package io.fencegate.assembly.host;
 
-import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.control.HostList;
+import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.init.Creation;
 import io.fencegate.assembly.init.Preparation;

@@ -1,11 +1,11 @@
 package io.fencegate.assembly.host;
 
-import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.control.HostList;
+import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.secret.SealKeyFile;

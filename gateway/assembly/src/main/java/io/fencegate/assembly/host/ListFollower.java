@@ -1,9 +1,9 @@
 package io.fencegate.assembly.host;
 
-import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.control.ControlClient;
 import io.fencegate.assembly.control.FinalStates;
 import io.fencegate.assembly.control.HostList;
+import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.control.HostState;
 import io.fencegate.assembly.control.Message;
 import io.fencegate.assembly.control.Request;

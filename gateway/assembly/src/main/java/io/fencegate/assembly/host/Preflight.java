@@ -1,10 +1,10 @@
 package io.fencegate.assembly.host;
 
-import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.control.ControlClient;
+import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.control.Message;
 import io.fencegate.assembly.control.Request;
 import io.fencegate.assembly.directory.DataDirectory;

@@ -35,7 +35,7 @@ public final class Creation implements BootstrapPolicy {
     private static final String REBUILD_ADVICE =
             ". Start them. If a majority has lost theirs, see \"Restore a cluster\" in"
                     + " docs/operate/recovery.md: run fencegate server restore. A cluster that was never resized"
- + " can set sequencer.grant.delay instead";
+                    + " can set sequencer.grant.delay instead";
     private static final long UNKNOWN = Long.MIN_VALUE;
 
     private final Configuration configuration;

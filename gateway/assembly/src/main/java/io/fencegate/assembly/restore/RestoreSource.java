@@ -1,7 +1,6 @@
 package io.fencegate.assembly.restore;
 
 import io.fencegate.assembly.control.HostSlot;
-import java.util.stream.Stream;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
@@ -22,6 +21,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The backup or the surviving data directory that a cluster is restored from. Its journal is only read. Methods throw
