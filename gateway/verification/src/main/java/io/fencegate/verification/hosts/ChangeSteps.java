@@ -135,8 +135,7 @@ final class ChangeSteps {
     /** The command cannot stop the old host, which still runs beside its peers and has to find out by itself. */
     private void replaceHiddenHost() {
         final Change change = replace("replace-hidden");
-        hosts.network().partition(List.of(change.leaving().get(0).id()), List.of(Network.CLIENTS));
-        workload.awaitService();
+        hosts.network().block(Network.CLIENTS, change.leaving().get(0).id(), Hosts.CONTROL_PORT);
         complete(change);
         hosts.network().heal();
     }

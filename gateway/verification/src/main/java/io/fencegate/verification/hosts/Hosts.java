@@ -31,6 +31,7 @@ final class Hosts {
 
     static final Path CERTIFICATE = MountNamespace.ROOT.resolve("tls.crt");
     static final Path LOGIN = MountNamespace.ROOT.resolve("app.login");
+    static final int CONTROL_PORT = 13112;
 
     private static final int PROXY_PORT = 7379;
     private static final int STATUS_PORT = 13110;

@@ -128,13 +128,20 @@ public final class Network {
     public void drop(final List<Integer> from, final List<Integer> to, final int percent) {
         final String sources = from.stream().map(linkAddress::apply).collect(Collectors.joining(", "));
         final String share = percent == 100 ? "" : " numgen random mod 100 lt " + percent;
-        for (final int host : to) {
-            filtered.add(host);
-            run(
-                    host,
-                    "nft add table inet faults ; add chain inet faults input { type filter hook input priority 0 ; } ;"
-                            + " add rule inet faults input ip saddr { " + sources + " }" + share + " drop");
-        }
+        to.forEach(host -> filter(host, "ip saddr { " + sources + " }" + share));
+    }
+
+    /** Drops the packets from one host to a TCP port of another. */
+    public void block(final int from, final int to, final int port) {
+        filter(to, "ip saddr " + linkAddress.apply(from) + " tcp dport " + port);
+    }
+
+    private void filter(final int host, final String match) {
+        filtered.add(host);
+        run(
+                host,
+                "nft add table inet faults ; add chain inet faults input { type filter hook input priority 0 ; } ;"
+                        + " add rule inet faults input " + match + " drop");
     }
 
     /** Limits a host's link to 1 kB/s in each direction. */
