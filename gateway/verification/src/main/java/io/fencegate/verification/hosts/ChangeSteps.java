@@ -187,8 +187,8 @@ final class ChangeSteps {
     private static List<String> stepsOf(final Invocation command) {
         return command.err()
                 .lines()
-                .filter(line -> line.startsWith("step "))
-                .map(line -> line.split("\\W+")[1])
+                .filter(line -> line.startsWith("fencegate: step "))
+                .map(line -> line.split("\\W+")[2])
                 .toList();
     }
 
