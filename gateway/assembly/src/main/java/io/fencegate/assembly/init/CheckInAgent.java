@@ -288,7 +288,8 @@ final class CheckInAgent {
                 hasWarned = false;
                 return true;
             } catch (final UncheckedIOException unwritable) {
-                if (!hasWarned) {
+                // An interrupt means that the reports are ending.
+                if (!hasWarned && !Thread.currentThread().isInterrupted()) {
                     ServerLog.writeLater(
                             Level.WARN,
                             "a rollback to this point will not be detected: " + unwritable.getMessage() + " reason="
