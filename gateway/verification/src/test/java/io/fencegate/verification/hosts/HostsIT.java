@@ -48,6 +48,7 @@ class HostsIT {
     }
 
     @Test
+    @Tag("full")
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void holdersKeepTheirLocksThroughResizesAndNoTicketSurvivesARestore(@TempDir final Path environment) {
         assertChangedAndRestored(run("--only=resize,restore", "--python=" + TestPython.findOrInstall(environment)), 5);
