@@ -82,7 +82,7 @@ class ResizeTest {
         run(0, "client", "acquire kept --ttl 1h" + client);
 
         final List<Spawned> added = startNodes(size, larger, larger);
-        added.forEach(node -> node.awaitErr("is waiting for all members"));
+        added.forEach(node -> node.awaitErr("is waiting to hear from all members"));
         stop(nodes);
         for (final int asked : List.of(larger, other)) {
             assertRefused("s0", "sequencer --node 0" + nodes(asked), "A cluster keeps its size");
@@ -96,7 +96,7 @@ class ResizeTest {
     @Test
     void anEmptyNodeThatStartedWithTheWrongSizeJoinsWithTheRightOne() throws Exception {
         final List<Spawned> wrong = startNodes(0, 1, MEMBERS_MAX);
-        wrong.get(0).awaitErr("is waiting for all members");
+        wrong.get(0).awaitErr("is waiting to hear from all members");
         stop(wrong);
 
         assertRefused("s0", "sequencer --node 0" + nodes(1), "A cluster keeps its size");
@@ -115,7 +115,7 @@ class ResizeTest {
         final String journals = run(0, "client", "sequencer journals");
 
         final List<Spawned> empty = startMembers(3, MEMBERS_MAX, members(MEMBERS_MAX) + partition(own));
-        empty.forEach(member -> member.awaitErr("is waiting for all members"));
+        empty.forEach(member -> member.awaitErr("is waiting to hear from all members"));
         assertTrue(
                 run(1, "new", "init --node 0" + members(3) + partition(added)).contains("OVERLAP"));
         stop(members);
@@ -150,7 +150,7 @@ class ResizeTest {
         write(client);
 
         final List<Spawned> empty = startMembers(1, 3, members(3) + partition(own));
-        empty.forEach(member -> member.awaitErr("is waiting for all members"));
+        empty.forEach(member -> member.awaitErr("is waiting to hear from all members"));
         assertTrue(run(1, "new", "init" + partition(added)).contains("OVERLAP"));
         stop(gateway);
         for (final String command : List.of("init", "gateway")) {

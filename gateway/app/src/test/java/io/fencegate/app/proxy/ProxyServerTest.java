@@ -95,6 +95,8 @@ class ProxyServerTest {
 
     private static ThreadGroup groupOfProxy() {
         return Thread.getAllStackTraces().keySet().stream()
+                // The JVM's shared timer thread may still be in the group of an earlier test's proxy.
+                .filter(thread -> thread.getName().equals("proxy-loop"))
                 .map(Thread::getThreadGroup)
                 .filter(ProxyThreads.class::isInstance)
                 .findFirst()
