@@ -7,11 +7,11 @@ import io.aeron.driver.ThreadingMode;
 import io.fencegate.benchmarks.run.ShutdownHook;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.cluster.driver.WakingDriver;
+import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.BackoffIdleStrategy;
 
@@ -43,7 +43,8 @@ public final class InProcessDriver implements AutoCloseable {
                 Aeron.Configuration.PRE_TOUCH_MAPPED_MEMORY_PROP_NAME,
                 Boolean.toString(!context.termBufferSparseFile()));
         driver = MediaDriver.launch(context);
-        deletion = new ShutdownHook(() -> IoUtil.delete(context.aeronDirectory(), true));
+        deletion = new ShutdownHook(
+                () -> FileTree.tryDelete(context.aeronDirectory().toPath()));
         invoker = driver.sharedAgentInvoker();
         giveBack();
     }

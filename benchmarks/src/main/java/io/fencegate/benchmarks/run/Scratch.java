@@ -1,11 +1,11 @@
 package io.fencegate.benchmarks.run;
 
+import io.fencegate.codecs.internal.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.agrona.IoUtil;
 
 /**
  * A temporary directory. A shutdown hook deletes it if it is not closed, because it may hold gigabytes of journals, or
@@ -39,6 +39,6 @@ public final class Scratch implements AutoCloseable {
     }
 
     private void delete() {
-        all.forEach(path -> IoUtil.delete(path.toFile(), true));
+        all.forEach(path -> FileTree.tryDelete(path));
     }
 }

@@ -16,6 +16,7 @@ import io.fencegate.benchmarks.run.PinnedLayout;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.codecs.JournalLimits;
+import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.harness.Paired;
 import io.fencegate.harness.Spread;
 import io.fencegate.storage.Threading;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.agrona.IoUtil;
 
 /**
  * P3: pipelined IPC writes per second of one writer at a gateway in this process, against {@link AppendBaseline}. The
@@ -127,7 +127,7 @@ public final class ThroughputBenchmark implements Benchmark {
             gateway.verify();
             return new ThroughputBlock(counted, nanos);
         } finally {
-            IoUtil.delete(config.journal().toFile(), true);
+            FileTree.tryDelete(config.journal());
         }
     }
 
@@ -156,7 +156,7 @@ public final class ThroughputBenchmark implements Benchmark {
         try (AppendBaseline baseline = new AppendBaseline(directory, size.messageLength())) {
             return baseline.block(size.runIn(), size.writes(), stopped);
         } finally {
-            IoUtil.delete(directory.toFile(), true);
+            FileTree.tryDelete(directory);
         }
     }
 

@@ -8,6 +8,7 @@ import io.fencegate.client.connection.ConnectionString;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.error.StaleTokenException;
+import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
@@ -27,7 +28,6 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 import org.agrona.LangUtil;
 
 /**
@@ -70,7 +70,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
             servers = new EmbeddedDeployment(
                     directory, nodes, gateways, issuer, account == null ? CredentialBook.NONE : account.credentials());
         } catch (final RuntimeException failure) {
-            IoUtil.delete(directory.toFile(), true);
+            FileTree.tryDelete(directory);
             throw failure;
         }
         try {
@@ -290,7 +290,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
             deferInterrupt(
                     () -> CloseHelper.closeAll(() -> connections.forEach(CloseHelper::quietClose), route, servers));
         } finally {
-            IoUtil.delete(directory.toFile(), true);
+            FileTree.tryDelete(directory);
         }
     }
 

@@ -3,6 +3,7 @@ package io.fencegate.benchmarks.steps.write;
 import io.aeron.ExclusivePublication;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
 import io.fencegate.core.fence.OffHeapFenceTable;
@@ -30,7 +31,6 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -132,7 +132,7 @@ final class EventLoopFixture implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(journal, fences, () -> IoUtil.delete(directory.toFile(), true));
+        CloseHelper.closeAll(journal, fences, () -> FileTree.tryDelete(directory));
     }
 
     /** Counting is not a step. */

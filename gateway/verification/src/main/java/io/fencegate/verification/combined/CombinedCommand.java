@@ -5,6 +5,7 @@ import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.driver.Drivers;
+import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.IsolatedCommand;
@@ -23,7 +24,6 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -136,6 +136,6 @@ public final class CombinedCommand extends IsolatedCommand {
             Evidence.saveFiles(root, keep);
             throw failed;
         }
-        IoUtil.delete(root.toFile(), true);
+        FileTree.tryDelete(root);
     }
 }

@@ -1,5 +1,6 @@
 package io.fencegate.verification.flips;
 
+import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.journal.recovery.JournalCorruptException;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
-import org.agrona.IoUtil;
 
 /**
  * Audits, reads and opens a damaged journal, and checks that each of these handles the damage correctly. One thread.
@@ -93,7 +93,7 @@ final class DamageChecker {
         } catch (final RuntimeException | Error crash) {
             throw new BrokenException("no verdict but a crash: " + crash, crash);
         } finally {
-            IoUtil.delete(copy.toFile(), true);
+            FileTree.tryDelete(copy);
         }
     }
 

@@ -2,10 +2,10 @@ package io.fencegate.verification.harness;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.codecs.internal.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.agrona.IoUtil;
 
 /**
  * Provides a directory for each journal of a test, and deletes it unless it is to be kept. Not thread-safe.
@@ -40,7 +40,7 @@ public final class JournalDirectories implements AutoCloseable {
 
     /** Deletes the last journal, and returns the path for the next one, which does not exist yet. */
     public Path next() {
-        IoUtil.delete(journal().toFile(), true);
+        FileTree.tryDelete(journal());
         journals++;
         return journal();
     }
@@ -58,7 +58,7 @@ public final class JournalDirectories implements AutoCloseable {
     @Override
     public void close() {
         if (!isKept) {
-            IoUtil.delete(directory.toFile(), true);
+            FileTree.tryDelete(directory);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.fencegate.verification.harness.host;
 
 import io.fencegate.app.Fencegate;
 import io.fencegate.app.process.ChildProcess;
+import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.verification.harness.Shell;
 import java.io.File;
 import java.io.IOException;
@@ -103,7 +104,7 @@ public final class ClassData {
                 Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
             }
         } finally {
-            IoUtil.delete(work.toFile(), true);
+            FileTree.tryDelete(work);
         }
     }
 

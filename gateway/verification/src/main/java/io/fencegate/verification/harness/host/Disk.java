@@ -1,5 +1,6 @@
 package io.fencegate.verification.harness.host;
 
+import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.Shell;
 import java.io.File;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.stream.Stream;
-import org.agrona.IoUtil;
 
 /** One server's data directory, a file system of its own: a tmpfs, or ext4 in an image file. Not thread-safe. */
 public final class Disk implements AutoCloseable {
@@ -119,7 +119,7 @@ public final class Disk implements AutoCloseable {
         if (!isImage) {
             Shell.run("mount", "-o", "remount,size=" + size, root.toString());
         }
-        IoUtil.delete(root.resolve(BALLAST).toFile(), false);
+        FileTree.deleteUnchecked(root.resolve(BALLAST));
     }
 
     /** Deletes everything. */
