@@ -273,7 +273,6 @@ public final class ClusterNode implements AutoCloseable {
         idleStrategies = NodeIdleStrategies.of(config, hosted::mayShareThread, hosted::canApplyAtOnce);
         final MediaDriver.Context driverContext =
                 idleStrategies.driver(contexts.driver(() -> onComponentLost("media driver"), this::onError));
-        hosted.configure(driverContext, config);
         driver = MediaDriver.launch(driverContext);
         latency.start(contexts.maintenance(), directories.run().toPath());
         archive = Archive.launch(idleStrategies.archive(contexts.archive(this::onDamagedFrame)));

@@ -3,9 +3,7 @@ package io.fencegate.cluster;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.aeron.driver.MediaDriver;
 import io.aeron.security.AuthenticatorSupplier;
-import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.maintenance.ServiceHooks;
 import io.fencegate.cluster.maintenance.ServiceProgress;
 import io.fencegate.codecs.idle.ParkSignal;
@@ -66,11 +64,6 @@ public interface HostedService extends ServiceHooks {
      */
     default boolean canApplyAtOnce(final long commitPosition) {
         return true;
-    }
-
-    /** Changes the media driver's context, after the node has filled it in and just before it is launched. */
-    default void configure(final MediaDriver.Context context, final NodeConfig own) {
-        // The node's settings are complete.
     }
 
     /** Changes the consensus module's context, after the node has filled it in and just before it is launched. */

@@ -5,7 +5,6 @@ import io.aeron.CommonContext;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.aeron.driver.MediaDriver;
 import io.aeron.security.AuthenticatorSupplier;
 import io.fencegate.cluster.ClusterNode;
 import io.fencegate.cluster.HostedService;
@@ -13,7 +12,6 @@ import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.NodeSupervisor;
 import io.fencegate.cluster.aeron.ConsensusSessions;
 import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
-import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.quorum.Confirmations;
 import io.fencegate.cluster.quorum.QuorumState;
 import io.fencegate.codecs.idle.WakeSignal;
@@ -26,7 +24,6 @@ import io.fencegate.replica.service.MemberContext;
 import io.fencegate.replica.service.ReplicaService;
 import io.fencegate.replica.transfer.JournalSeeding;
 import io.fencegate.replica.transfer.Peers;
-import io.fencegate.transport.driver.server.ValidatingReceiveEndpoint;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.agrona.CloseHelper;
@@ -41,14 +38,11 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
     private final MemberConfig config;
     private final MemberContext memberContext;
     private final ReplicaService service;
-    private final StaleLeaderFilter staleLeaders;
     private volatile ClusterNode node;
 
     private HostedReplica(final MemberConfig config, final NodeListener listener, final String journalDefect) {
         this.config = config;
         final int memberId = config.node().memberId();
-        staleLeaders = new StaleLeaderFilter(
-                config.node().members().size(), config.node().consensusStreamId(), this::stepsDownAtLaterVote);
         memberContext = new MemberContext(
                 config.gateway(),
                 new QuorumState(),
@@ -132,13 +126,10 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
     }
 
     @Override
-    public void configure(final MediaDriver.Context context, final NodeConfig own) {
-        ValidatingReceiveEndpoint.addFilter(context, staleLeaders);
-    }
-
-    @Override
     public void configure(final ConsensusModule.Context context) {
         final List<String> endpoints = node.consensusEndpoints();
+        final StaleLeaderFilter staleLeaders =
+                new StaleLeaderFilter(context, endpoints.size(), this::stepsDownAtLaterVote);
         // Aeron requires a UDP ingress, but only the member's own IPC session is admitted.
         context.ingressChannel("aeron:udp?term-length=64k|endpoint=localhost:0")
                 .isIpcIngressAllowed(true)
@@ -153,6 +144,7 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
                                 doorbell::wake)
                         .withSpareLength(memberContext.disk()::spareLength)
                         .withLimits(memberContext.limits().agreement()));
+        staleLeaders.install();
         ConsensusSessions.ignoreUdpIngress(context);
         if (config.node().storage().segmentLength() >= LOG_TERM_LENGTH) {
             final ChannelUri log = ChannelUri.parse(context.logChannel());

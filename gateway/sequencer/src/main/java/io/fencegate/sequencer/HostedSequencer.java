@@ -2,7 +2,6 @@ package io.fencegate.sequencer;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
-import io.aeron.driver.MediaDriver;
 import io.aeron.security.AuthenticatorSupplier;
 import io.fencegate.cluster.ClusterNode;
 import io.fencegate.cluster.HostedService;
@@ -10,7 +9,6 @@ import io.fencegate.cluster.NodeSupervisor;
 import io.fencegate.cluster.aeron.ConsensusSessions;
 import io.fencegate.cluster.aeron.SessionBindings;
 import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
-import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.login.LoginAuthenticator;
 import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.cluster.login.RemovedPrincipals;
@@ -33,7 +31,6 @@ import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.Retirement;
 import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.sequencer.service.StopListener;
-import io.fencegate.transport.driver.server.ValidatingReceiveEndpoint;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -47,7 +44,6 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     private final SequencerCounters counters;
     private final int featureLevel;
     private BootstrapPolicy policy = () -> "";
-    private volatile StaleLeaderFilter staleLeaders;
     private volatile ClusterNode node;
     private volatile int featureLevelReported = FeatureLevel.INITIAL;
 
@@ -143,8 +139,10 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
                 .isIpcIngressAllowed(config.members().size() == 1);
         if (confirms()) {
             final List<String> endpoints = node.consensusEndpoints();
+            final StaleLeaderFilter staleLeaders = new StaleLeaderFilter(context, endpoints.size(), this::doAllConfirm);
             context.clusterTimeConsumerSupplier(consensus -> new Confirmations(
                     consensus, endpoints, staleLeaders, () -> false, quorum, node.newHandOver(), serviceSignal::wake));
+            staleLeaders.install();
         }
         if (isLoginRequired()) {
             ConsensusSessions.install(context, this::guard);
@@ -155,14 +153,6 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
         final Credentials credentials = config.load().admission().credentials();
         return new SessionBindings(sessions, node::wakeDriver)
                 .andThen(new RemovedPrincipals(sessions, progress().principals(), credentials));
-    }
-
-    @Override
-    public void configure(final MediaDriver.Context context, final NodeConfig own) {
-        if (confirms()) {
-            staleLeaders = new StaleLeaderFilter(own.members().size(), own.consensusStreamId(), this::doAllConfirm);
-            ValidatingReceiveEndpoint.addFilter(context, staleLeaders);
-        }
     }
 
     @Override

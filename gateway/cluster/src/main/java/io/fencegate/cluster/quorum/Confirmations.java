@@ -80,7 +80,7 @@ public final class Confirmations implements LongConsumer {
      *
      * @param consensus the context of this member's consensus module
      * @param endpoints the consensus endpoints of all members, by member ID
-     * @param staleLeaders the filter in this member's media driver
+     * @param staleLeaders the filter of that module's messages
      * @param isLowOnSpace whether this member's disk is nearly full
      * @param state receives the results
      * @param handOver decides when this member stops leading because of its disk
@@ -146,7 +146,6 @@ public final class Confirmations implements LongConsumer {
             connectPeers(nowMs);
             notifyStaleLeaders(nowMs);
         }
-        staleLeaders.onVoteTerm(voteTerm());
 
         subscription.poll(onFragment, FRAGMENT_LIMIT);
         if (isLeader) {

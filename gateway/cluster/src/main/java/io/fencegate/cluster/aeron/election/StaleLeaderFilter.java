@@ -1,87 +1,87 @@
 package io.fencegate.cluster.aeron.election;
 
+import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
-import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
+import io.aeron.logbuffer.FragmentHandler;
+import io.fencegate.cluster.aeron.ConsensusSessions;
 import io.fencegate.cluster.rules.QuorumTracker;
-import io.fencegate.transport.driver.server.MessageFilter;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.Arrays;
 import java.util.function.BooleanSupplier;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.DirectBuffer;
 
 /**
  * Keeps a member from joining a leader whose term is below its own vote, as Raft requires. Aeron would join it, and a
  * majority could then hold entries that the next leader lacks and does not truncate.
  *
- * <p>{@code Election.onNewLeadershipTerm} accepts any term while it canvasses, and {@code ConsensusAdapter} skips an
- * unknown template. No upstream issue is known;
+ * <p>{@code Election.onNewLeadershipTerm} accepts any term while it canvasses. No upstream issue is known;
  * <a href="https://github.com/aeron-io/aeron/pull/2147">Aeron pull request 2147</a> describes another way to lose
  * commits.
  *
- * <p>The driver's receiving thread filters, and the consensus thread calls the other methods. An announcement that was
- * received before the vote can still get through, so safety rests on {@code Confirmations} alone.
+ * <p>Runs on the consensus thread, just before the module reads a message. So it also refuses an announcement that
+ * arrived before the vote.
  */
-public final class StaleLeaderFilter implements MessageFilter {
-    /** No message has this template, so the consensus module skips it. */
-    private static final int IGNORED_TEMPLATE_ID = 0;
-
+public final class StaleLeaderFilter {
     private static final int LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + NewLeadershipTermDecoder.BLOCK_LENGTH;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final MessageHeaderEncoder newHeader = new MessageHeaderEncoder();
     private final NewLeadershipTermDecoder announcement = new NewLeadershipTermDecoder();
-    private final int streamId;
-    private final AtomicLongArray refusedTerms;
+    private final ConsensusModule.Context consensus;
+    private final long[] refusedTerms;
     private final BooleanSupplier doLeadersStepDown;
-    /** Until the first duty cycle has read the stored vote, every announcement is dropped; the leader repeats it. */
-    private volatile long voteTerm = Long.MAX_VALUE;
 
     /**
-     * Creates a filter that refuses every leader until it knows the vote.
+     * Creates a filter for the module with that context.
      *
      * @param members the size of the cluster
-     * @param streamId the consensus module's stream
      * @param doLeadersStepDown false while a refused leader may carry on, which would shut this member out for its term
      */
-    public StaleLeaderFilter(final int members, final int streamId, final BooleanSupplier doLeadersStepDown) {
-        this.streamId = streamId;
+    public StaleLeaderFilter(
+            final ConsensusModule.Context consensus, final int members, final BooleanSupplier doLeadersStepDown) {
+        this.consensus = consensus;
         this.doLeadersStepDown = doLeadersStepDown;
-        refusedTerms = new AtomicLongArray(members);
-        for (int member = 0; member < members; member++) {
-            refusedTerms.set(member, QuorumTracker.NO_TERM);
-        }
+        refusedTerms = new long[members];
+        Arrays.fill(refusedTerms, QuorumTracker.NO_TERM);
     }
 
-    @Override
-    public int streamId() {
-        return streamId;
-    }
-
-    @Override
-    public void onMessage(final UnsafeBuffer buffer, final int offset, final int length) {
-        if (length < LENGTH || header.wrap(buffer, offset).templateId() != NewLeadershipTermDecoder.TEMPLATE_ID) {
-            return;
-        }
-        announcement.wrapAndApplyHeader(buffer, offset, header);
-        final int leader = announcement.leaderMemberId();
-        if (announcement.leadershipTermId() < voteTerm
-                && leader >= 0
-                && leader < refusedTerms.length()
-                && doLeadersStepDown.getAsBoolean()) {
-            refusedTerms.set(leader, announcement.leadershipTermId());
-            newHeader.wrap(buffer, offset).templateId(IGNORED_TEMPLATE_ID);
-        }
-    }
-
-    /** Notes the term of this member's latest vote. */
-    public void onVoteTerm(final long term) {
-        if (term != voteTerm) {
-            voteTerm = term;
-        }
+    /**
+     * Applies from the end of the module's first duty cycle, before which its election ignores all announcements. Call
+     * it as {@link ConsensusSessions#install}.
+     */
+    public void install() {
+        ConsensusSessions.filterConsensus(consensus, this::before);
     }
 
     /** Returns the term in which a member was refused as the leader since the last call, or {@code NO_TERM}. */
     public long takeRefusedTerm(final int member) {
-        return refusedTerms.getAndSet(member, QuorumTracker.NO_TERM);
+        final long term = refusedTerms[member];
+        refusedTerms[member] = QuorumTracker.NO_TERM;
+        return term;
+    }
+
+    /** Returns a handler that passes on every message but the announcements of stale leaders. */
+    FragmentHandler before(final FragmentHandler module) {
+        return (buffer, offset, length, frame) -> {
+            if (isStaleAnnouncement(buffer, offset, length)) {
+                refusedTerms[announcement.leaderMemberId()] = announcement.leadershipTermId();
+            } else {
+                module.onFragment(buffer, offset, length, frame);
+            }
+        };
+    }
+
+    private boolean isStaleAnnouncement(final DirectBuffer buffer, final int offset, final int length) {
+        if (length < LENGTH
+                || header.wrap(buffer, offset).schemaId() != NewLeadershipTermDecoder.SCHEMA_ID
+                || header.templateId() != NewLeadershipTermDecoder.TEMPLATE_ID) {
+            return false;
+        }
+        announcement.wrapAndApplyHeader(buffer, offset, header);
+        final int leader = announcement.leaderMemberId();
+        final long voteTerm = consensus.nodeStateFile().candidateTerm().candidateTermId();
+        return announcement.leadershipTermId() < voteTerm
+                && leader >= 0
+                && leader < refusedTerms.length
+                && doLeadersStepDown.getAsBoolean();
     }
 }

@@ -3,12 +3,12 @@ package io.fencegate.cluster.aeron.election;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.aeron.Aeron;
-import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionFixture;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.codecs.BooleanType;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
+import io.fencegate.cluster.rules.QuorumTracker;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -23,16 +23,16 @@ class StaleLeaderFilterTest {
     private static final int LEADER = 1;
     private static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + NewLeadershipTermEncoder.BLOCK_LENGTH;
 
-    private final StaleLeaderFilter filter = new StaleLeaderFilter(
-            ElectionFixture.MEMBERS, ConsensusModule.Configuration.consensusStreamId(), () -> true);
     private ElectionFixture member;
+    private StaleLeaderFilter filter;
+    private boolean doLeadersStepDown = true;
 
     @BeforeEach
     void vote(@TempDir final Path directory) throws IOException {
         member = new ElectionFixture(directory);
         member.context().nodeStateFile().updateCandidateTermId(VOTE_TERM, 0, 0);
         member.startElection();
-        filter.onVoteTerm(VOTE_TERM);
+        filter = new StaleLeaderFilter(member.context(), ElectionFixture.MEMBERS, () -> doLeadersStepDown);
     }
 
     @AfterEach
@@ -53,6 +53,28 @@ class StaleLeaderFilterTest {
 
         assertEquals(ElectionState.CANVASS, member.state());
         assertEquals(VOTE_TERM - 1, filter.takeRefusedTerm(LEADER));
+        assertEquals(QuorumTracker.NO_TERM, filter.takeRefusedTerm(LEADER));
+    }
+
+    @Test
+    void anAnnouncementThatIsReadOnlyAfterAWholeBallotIsRefused() {
+        final UnsafeBuffer unread = announcement(VOTE_TERM);
+        member.requestVote(VOTE_TERM + 1, 0);
+        member.timeIn(ElectionState.FOLLOWER_BALLOT, () -> {});
+
+        receiveFiltered(unread);
+
+        assertEquals(ElectionState.CANVASS, member.state());
+        assertEquals(VOTE_TERM, filter.takeRefusedTerm(LEADER));
+    }
+
+    @Test
+    void aLeaderThatWouldNotStepDownIsJoined() {
+        doLeadersStepDown = false;
+
+        receiveFiltered(announcement(VOTE_TERM - 1));
+
+        assertEquals(ElectionState.FOLLOWER_REPLAY, member.state());
     }
 
     @Test
@@ -63,8 +85,8 @@ class StaleLeaderFilterTest {
     }
 
     private void receiveFiltered(final UnsafeBuffer message) {
-        filter.onMessage(message, 0, LENGTH);
-        member.receive(message, LENGTH);
+        filter.before((buffer, offset, length, header) -> member.receive(buffer, length))
+                .onFragment(message, 0, LENGTH, null);
     }
 
     private UnsafeBuffer announcement(final long term) {

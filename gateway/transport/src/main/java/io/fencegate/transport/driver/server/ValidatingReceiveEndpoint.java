@@ -44,7 +44,6 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
     private final StreamSources sources;
     private final DataReader reader;
     private final AtomicCounter dropped;
-    private MessageFilter filter;
 
     ValidatingReceiveEndpoint(
             final UdpChannel channel,
@@ -65,21 +64,6 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
         return System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null
                 ? context.receiveChannelEndpointSupplier(SUPPLIER)
                 : context;
-    }
-
-    /**
-     * Adds a filter to a driver's endpoints, which must already be installed in the context. It has no effect if
-     * Aeron's system property names another endpoint supplier.
-     */
-    public static void addFilter(final MediaDriver.Context context, final MessageFilter filter) {
-        final ReceiveChannelEndpointSupplier endpoints = context.receiveChannelEndpointSupplier();
-        if (endpoints != null) {
-            context.receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) -> {
-                final ReceiveChannelEndpoint endpoint = endpoints.newInstance(channel, dispatcher, status, concluded);
-                ((ValidatingReceiveEndpoint) endpoint).filter = filter;
-                return endpoint;
-            });
-        }
     }
 
     @Override
@@ -126,26 +110,7 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
             dropped.incrementRelease();
             return 0;
         }
-        if (filter != null && header.streamId() == filter.streamId()) {
-            applyFilter(buffer, length);
-        }
         return super.onDataPacket(header, buffer, length, source, transportIndex);
-    }
-
-    /** Passes each unfragmented message to the filter. The frame lengths have been validated. */
-    private void applyFilter(final UnsafeBuffer buffer, final int length) {
-        int offset = 0;
-        while (length - offset > DataHeaderFlyweight.HEADER_LENGTH) {
-            final int frameLength = frameLength(buffer, offset);
-            final int flags = buffer.getByte(offset + HeaderFlyweight.FLAGS_FIELD_OFFSET);
-            if ((flags & DataHeaderFlyweight.BEGIN_AND_END_FLAGS) == DataHeaderFlyweight.BEGIN_AND_END_FLAGS) {
-                filter.onMessage(
-                        buffer,
-                        offset + DataHeaderFlyweight.HEADER_LENGTH,
-                        frameLength - DataHeaderFlyweight.HEADER_LENGTH);
-            }
-            offset += BitUtil.align(frameLength, FrameDescriptor.FRAME_ALIGNMENT);
-        }
     }
 
     /**

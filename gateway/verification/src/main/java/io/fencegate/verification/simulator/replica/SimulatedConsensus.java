@@ -7,15 +7,12 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A model of one member's Aeron consensus module, behind its filter of stale leaders. Unlike Raft, it truncates its log
- * by position without comparing entries, and joins an old leader after a later vote if the filter is too late.
+ * by position without comparing entries.
  *
  * <p>One thread; lives as long as the member's process.
  */
 final class SimulatedConsensus {
     private static final int NOBODY = -1;
-
-    /** The real filter is late only if the process pauses for a whole ballot with an announcement already received. */
-    private static final int LATE_FILTER_PERCENT = 1;
 
     private final MemberContext context;
     private final RaftLog log;
@@ -246,9 +243,7 @@ final class SimulatedConsensus {
         if (append.term() < log.term() || isInBallot && append.term() < log.voteTerm()) {
             return Next.CONTINUE;
         }
-        if (state != State.FOLLOWER
-                && append.term() < log.voteTerm()
-                && !context.random().once(LATE_FILTER_PERCENT)) {
+        if (state != State.FOLLOWER && append.term() < log.voteTerm()) {
             context.counters().count(FaultKind.OLD_LEADER_REFUSED);
             context.links()
                     .send(
@@ -266,9 +261,6 @@ final class SimulatedConsensus {
             if (kept < committed) {
                 return Next.RESTART;
             }
-        }
-        if (state != State.FOLLOWER && append.term() < log.voteTerm()) {
-            context.counters().count(FaultKind.OLD_LEADER_REJOINED);
         }
         log.onTerm(append.term());
         for (int position = kept; position < append.end(); position++) {
