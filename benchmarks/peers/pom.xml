@@ -16,7 +16,7 @@
     <description>The build of a peer's adapter, which sets peer.name and adds its libraries</description>
 
     <properties>
-        <peer.lib>${root.directory}/benchmarks/target/peers/${peer.name}/lib</peer.lib>
+        <peer.lib>${project.build.directory}/lib</peer.lib>
     </properties>
 
     <dependencies>
@@ -27,7 +27,6 @@
     </dependencies>
 
     <build>
-        <directory>${root.directory}/benchmarks/target/peers/${peer.name}/build</directory>
         <plugins>
             <plugin>
                 <!-- The load is the benchmarks' own, compiled once more: this project cannot depend on a module of the build. -->

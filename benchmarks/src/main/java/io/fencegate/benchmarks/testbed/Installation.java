@@ -24,7 +24,7 @@ public record Installation(List<String> launcher, Programs programs, Libraries l
         return new Installation(
                 List.of(home.resolve("fencegate").toString()),
                 Programs.ofCheckout(home),
-                Libraries.under(home.resolve("benchmarks/target/peers")));
+                Libraries.under(home.resolve("benchmarks/peers")));
     }
 
     /**
@@ -36,7 +36,7 @@ public record Installation(List<String> launcher, Programs programs, Libraries l
         if (server == null && libraries.classPathOf(peer) != null) {
             return null;
         }
-        return (server == null ? "no client library in benchmarks/target/peers/" + peer : server)
+        return (server == null ? "no client library in benchmarks/peers/" + peer + "/target" : server)
                 + "; install: benchmarks/peers/install " + peer;
     }
 

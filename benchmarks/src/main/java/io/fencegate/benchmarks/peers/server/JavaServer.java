@@ -21,7 +21,7 @@ public final class JavaServer implements PeerServer {
     @Override
     public String missing() {
         return libraries.classPathOf(peer) == null
-                ? "no server or client library in benchmarks/target/peers/" + peer
+                ? "no server or client library in benchmarks/peers/" + peer + "/target"
                 : null;
     }
 

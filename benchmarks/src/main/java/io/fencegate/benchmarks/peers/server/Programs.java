@@ -47,7 +47,7 @@ public record Programs(List<Path> directories) {
     /** Returns the directory to which a checkout's install script adds programs, and then those of this machine. */
     public static Programs ofCheckout(final Path home) {
         final List<Path> found = new ArrayList<>(ofMachine().directories);
-        found.add(0, home.resolve("benchmarks/target/peers/bin").toAbsolutePath());
+        found.add(0, home.resolve("benchmarks/peers/target/bin").toAbsolutePath());
         return new Programs(found);
     }
 
