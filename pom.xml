@@ -883,7 +883,7 @@
             <properties>
                 <tests.full>true</tests.full>
                 <tests.excluded/>
-                <test.driver.flags/>
+                <test.driver.flags>--add-opens=java.base/sun.nio.ch=ALL-UNNAMED</test.driver.flags>
                 <test.fork.timeout>7200</test.fork.timeout>
             </properties>
         </profile>

@@ -4,22 +4,18 @@ import io.aeron.cluster.ClusterClientSession;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ConsensusModuleControl;
 import io.aeron.cluster.ElectionState;
-import io.aeron.cluster.TimerServiceSupplier;
 import io.aeron.cluster.WheelTimerServiceSupplier;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.ControlledFragmentHandler;
-import io.aeron.logbuffer.FragmentHandler;
 import java.lang.reflect.Field;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.function.UnaryOperator;
 import org.agrona.BitUtil;
 
 /**
- * Gives access to a consensus module's client sessions and message handlers, for which Aeron has no API in a cluster
+ * Gives access to a consensus module's client sessions and ingress handlers, for which Aeron has no API in a cluster
  * with a service.
  *
  * <p>It relies on {@code ConsensusModuleAgent} passing itself to the timer service's supplier, and on the private fields
@@ -32,9 +28,6 @@ public final class ConsensusSessions {
     private static final Field UDP_ASSEMBLER = field("cluster.IngressAdapter", "udpFragmentAssembler");
     private static final Field IPC_ASSEMBLER = field("cluster.IngressAdapter", "ipcFragmentAssembler");
     private static final Field HANDLER = field("ControlledFragmentAssembler", "delegate");
-    private static final Field CONSENSUS = field("cluster.ConsensusModuleAgent", "consensusAdapter");
-    private static final Field CONSENSUS_ASSEMBLER = field("cluster.ConsensusAdapter", "fragmentAssembler");
-    private static final Field CONSENSUS_HANDLER = field("FragmentAssembler", "delegate");
     private static final Field MANAGER = field("cluster.ConsensusModuleAgent", "sessionManager");
     private static final Field SESSIONS = field("cluster.SessionManager", "sessions");
     private static final Field NEXT_SESSION_ID = field("cluster.SessionManager", "nextSessionId");
@@ -57,11 +50,13 @@ public final class ConsensusSessions {
     public static void install(
             final ConsensusModule.Context context, final Function<ConsensusSessions, LongConsumer> start) {
         final ConsensusSessions sessions = new ConsensusSessions(context);
-        final TimerServiceSupplier timers =
-                Objects.requireNonNullElseGet(context.timerServiceSupplier(), () -> defaultTimers(context));
         context.timerServiceSupplier((unit, agent) -> {
             sessions.agent = (ConsensusModuleControl) agent;
-            return timers.newInstance(unit, agent);
+            // The timers are Aeron's default ones.
+            final long tick = unit.convert(context.wheelTickResolutionNs(), TimeUnit.NANOSECONDS);
+            return new WheelTimerServiceSupplier(
+                            unit, 0, BitUtil.findNextPositivePowerOfTwo(tick), context.ticksPerWheel())
+                    .newInstance(unit, agent);
         });
         final Function<ConsensusModule.Context, LongConsumer> others = context.clusterTimeConsumerSupplier();
         final LongConsumer own = nowMs -> sessions.onDutyCycle(start, nowMs);
@@ -76,26 +71,6 @@ public final class ConsensusSessions {
             set(HANDLER, sessions.assembler(UDP_ASSEMBLER), discard);
             return nowMs -> {};
         });
-    }
-
-    /** Puts a filter before the module's handler of the other members' messages. Call it as {@link #install}. */
-    public static void filterConsensus(
-            final ConsensusModule.Context context, final UnaryOperator<FragmentHandler> filter) {
-        install(context, sessions -> {
-            final Object assembler = get(CONSENSUS_ASSEMBLER, get(CONSENSUS, sessions.agent));
-            set(CONSENSUS_HANDLER, assembler, filter.apply((FragmentHandler) get(CONSENSUS_HANDLER, assembler)));
-            return nowMs -> {};
-        });
-    }
-
-    /** Those that Aeron creates for a context without a supplier. */
-    private static TimerServiceSupplier defaultTimers(final ConsensusModule.Context context) {
-        return (unit, agent) -> {
-            final long tick = unit.convert(context.wheelTickResolutionNs(), TimeUnit.NANOSECONDS);
-            return new WheelTimerServiceSupplier(
-                            unit, 0, BitUtil.findNextPositivePowerOfTwo(tick), context.ticksPerWheel())
-                    .newInstance(unit, agent);
-        };
     }
 
     private void onDutyCycle(final Function<ConsensusSessions, LongConsumer> start, final long nowMs) {
