@@ -28,13 +28,10 @@ import org.junit.jupiter.api.Timeout;
 class ReplicatedSimulatorTest {
     private static final long SEEDS = TestForm.IS_FULL ? 2000 : 300;
 
-    /** About one seed in 400 lets a member rejoin an old leader, and the short form must include one. */
-    private static final long FIRST_SEED = 201;
-
     @Test
     @Timeout(300)
     void everyPropertyHoldsUnderEveryFault() throws InterruptedException {
-        final SeedTotals totals = assertSeedsPass(SimulationMode.REPLICATED, FIRST_SEED, SEEDS);
+        final SeedTotals totals = assertSeedsPass(SimulationMode.REPLICATED, 1, SEEDS);
 
         final Set<FaultKind> expected = SimulationMode.REPLICATED.faultKinds();
         // Fewer than one seed in a thousand reaches it; Replication.tla covers it.

@@ -127,6 +127,8 @@ public enum FaultKind {
     COMMITTED_BY_OLD_TERM("commit by an older term's position"),
     /** A member refuses a leader, because it has voted in a later term. */
     OLD_LEADER_REFUSED("old leader refused after a vote"),
+    /** A joining follower stores the term of a vote that it refuses, and stays with its leader. */
+    FOLLOWED_WITH_LATER_VOTE("leader followed after a refused vote"),
     /** A leader steps down, because a follower has voted in a later term. */
     STEPPED_DOWN_FOR_VOTE("leader stepped down for a vote"),
     /** A leader steps down, because its disk is much slower than a majority's. */

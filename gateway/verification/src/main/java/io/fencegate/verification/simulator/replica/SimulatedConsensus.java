@@ -14,6 +14,9 @@ import java.util.concurrent.TimeUnit;
 final class SimulatedConsensus {
     private static final int NOBODY = -1;
 
+    /** How often a vote request finds a follower that is still joining its leader, and so is still in its election. */
+    private static final int JOINING_PERCENT = 20;
+
     private final MemberContext context;
     private final RaftLog log;
     private final int memberId;
@@ -191,11 +194,13 @@ final class SimulatedConsensus {
             return;
         }
         log.onVote(request.term());
-        if (log.isNewerThan(request.logTerm(), request.logEnd())) {
-            enter(State.CANVASS, nowNs);
-        } else {
+        if (!log.isNewerThan(request.logTerm(), request.logEnd())) {
             enter(State.VOTED, nowNs);
             context.links().send(memberId, request.sender(), new MemberMessage.Vote(memberId, request.term()));
+        } else if (state == State.FOLLOWER && context.random().once(JOINING_PERCENT)) {
+            context.counters().count(FaultKind.FOLLOWED_WITH_LATER_VOTE);
+        } else {
+            enter(State.CANVASS, nowNs);
         }
     }
 
