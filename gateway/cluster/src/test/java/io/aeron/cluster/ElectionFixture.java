@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Counter;
+import io.aeron.FragmentAssembler;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
 import io.aeron.cluster.service.Cluster;
@@ -21,7 +22,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 import org.agrona.UnsafeApi;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.CountedErrorHandler;
+import org.agrona.concurrent.NoOpIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersManager;
 
@@ -50,6 +53,7 @@ public final class ElectionFixture implements AutoCloseable {
     private final ConsensusModuleAgent agent =
             (ConsensusModuleAgent) UnsafeApi.allocateInstance(ConsensusModuleAgent.class);
 
+    private final ConsensusAdapter adapter = new ConsensusAdapter(null, agent);
     private Election election;
     private long nowMs;
 
@@ -60,6 +64,7 @@ public final class ElectionFixture implements AutoCloseable {
         context.clusterMemberId(0)
                 .clusterClock(() -> nowMs)
                 .epochClock(() -> nowMs)
+                .threadFactory(Thread::new)
                 .electionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(ELECTION_TIMEOUT_MS))
                 .electionStatusIntervalNs(Long.MAX_VALUE)
                 .appVersionValidator(AppVersionValidator.SEMANTIC_VERSIONING_VALIDATOR)
@@ -73,6 +78,7 @@ public final class ElectionFixture implements AutoCloseable {
                 .recordingLog(recordingLog)
                 .nodeStateFile(new NodeStateFile(directory.toFile(), true, 0));
         set(agent, "ctx", context);
+        set(agent, "consensusAdapter", adapter);
         set(agent, "clusterClock", context.clusterClock());
         set(agent, "clusterRoleCounter", context.clusterNodeRoleCounter());
         set(agent, "clusterMemberByIdMap", new Int2ObjectHashMap<ClusterMember>());
@@ -107,6 +113,12 @@ public final class ElectionFixture implements AutoCloseable {
         final ConsensusModule module = (ConsensusModule) UnsafeApi.allocateInstance(ConsensusModule.class);
         set(module, "conductor", agent);
         return module;
+    }
+
+    /** Asks the context for the member's thread, as a launch does before the first duty cycle, but does not start it. */
+    public void createThread() {
+        context.threadFactory()
+                .newThread(new AgentRunner(NoOpIdleStrategy.INSTANCE, LangUtil::rethrowUnchecked, null, agent));
     }
 
     /** Makes it a follower of member 1. */
@@ -181,7 +193,7 @@ public final class ElectionFixture implements AutoCloseable {
 
     /** Delivers a message of the consensus stream. */
     public void receive(final DirectBuffer message, final int length) {
-        new ConsensusAdapter(null, agent).onFragment(message, 0, length, null);
+        ((FragmentAssembler) get(adapter, "fragmentAssembler")).delegate().onFragment(message, 0, length, null);
     }
 
     /**
@@ -211,13 +223,25 @@ public final class ElectionFixture implements AutoCloseable {
         return new Counter(counters, counters.allocate("test"));
     }
 
-    private static void set(final Object target, final String name, final Object value) {
+    private static Object get(final Object target, final String name) {
         try {
-            final Field field = target.getClass().getDeclaredField(name);
-            field.setAccessible(true);
-            field.set(target, value);
+            return field(target, name).get(target);
         } catch (final ReflectiveOperationException changed) {
             throw new AssertionError("Aeron has changed the field " + name, changed);
         }
+    }
+
+    private static void set(final Object target, final String name, final Object value) {
+        try {
+            field(target, name).set(target, value);
+        } catch (final ReflectiveOperationException changed) {
+            throw new AssertionError("Aeron has changed the field " + name, changed);
+        }
+    }
+
+    private static Field field(final Object target, final String name) throws NoSuchFieldException {
+        final Field field = target.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
     }
 }

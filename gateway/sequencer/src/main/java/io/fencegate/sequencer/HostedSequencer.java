@@ -46,6 +46,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     private BootstrapPolicy policy = () -> "";
     private volatile ClusterNode node;
     private volatile int featureLevelReported = FeatureLevel.INITIAL;
+    private volatile boolean hasHeardEarlierRelease;
 
     /** Hosts another service than the lease table. */
     HostedSequencer(final SequencerConfig config, final ClusteredService service, final SequencerCounters counters) {
@@ -139,7 +140,8 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
                 .isIpcIngressAllowed(config.members().size() == 1);
         if (confirms()) {
             final List<String> endpoints = node.consensusEndpoints();
-            final StaleLeaderFilter staleLeaders = new StaleLeaderFilter(context, endpoints.size(), this::doAllConfirm);
+            final StaleLeaderFilter staleLeaders =
+                    new StaleLeaderFilter(context, endpoints.size(), this::refusesStaleLeaders);
             context.clusterTimeConsumerSupplier(consensus -> new Confirmations(
                     consensus, endpoints, staleLeaders, () -> false, quorum, node.newHandOver(), serviceSignal::wake));
             staleLeaders.install();
@@ -211,8 +213,9 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     }
 
     @Override
-    public void onFeatureLevelReported(final int level) {
+    public void onFeatureLevelReported(final int level, final int levelOfHeard) {
         featureLevelReported = level;
+        hasHeardEarlierRelease = levelOfHeard < FeatureLevel.CONFIRMATIONS;
     }
 
     @Override
@@ -265,6 +268,14 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     /** A cluster of one cannot lose a commit. */
     private boolean confirms() {
         return config.members().size() > 1 && featureLevel >= FeatureLevel.CONFIRMATIONS;
+    }
+
+    /**
+     * A leader of an earlier release does not step down, but it sends statuses. A silent node is no reason to join a
+     * stale leader, although a node that has just started may not know the level in its log yet.
+     */
+    private boolean refusesStaleLeaders() {
+        return !hasHeardEarlierRelease || areAllUpgraded();
     }
 
     /**

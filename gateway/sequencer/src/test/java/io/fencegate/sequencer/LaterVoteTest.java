@@ -2,11 +2,13 @@ package io.fencegate.sequencer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.NodeStateFile;
 import io.fencegate.core.grant.Token;
 import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestNetwork;
@@ -27,6 +29,9 @@ class LaterVoteTest {
     private static final long LATER_TERM = 50;
     private static final int VOTER = 2;
     private static final int CONFIRMATION_STREAM = 5202;
+
+    /** A node that accepts its leader is ready long before this. */
+    private static final long REFUSED_MS = 5000;
 
     private SequencerTestCluster cluster;
     private TestClient client;
@@ -79,7 +84,7 @@ class LaterVoteTest {
             cluster.wipe(wiped);
             // The leader does not learn of the vote, and carries on.
             network.drop(cluster.aeronDirectory(leader), CONFIRMATION_STREAM);
-            voteLater(cluster.runningBut(leader).get(0));
+            voteLater(cluster.directory(cluster.runningBut(leader).get(0)));
 
             cluster.start(wiped);
 
@@ -93,19 +98,40 @@ class LaterVoteTest {
         }
     }
 
+    /** The voter has no snapshot, so it does not know that the log has reached the level of confirmations. */
+    @Test
+    void aRestartedVoterRefusesTheLeaderWhileAnotherNodeIsSilent(@TempDir final Path directory) throws Exception {
+        try (TestNetwork network = TestNetwork.open();
+                SequencerTestCluster five = new SequencerTestCluster(5, directory, network)) {
+            final int leader = five.awaitLeader();
+            five.stop(five.runningBut(leader).get(0));
+            final int voter = five.runningBut(leader).get(0);
+            five.stop(voter);
+            voteLater(five.directory(voter));
+            network.drop(five.aeronDirectory(leader), CONFIRMATION_STREAM);
+
+            five.start(voter);
+            Thread.sleep(REFUSED_MS);
+
+            assertNotEquals(Readiness.READY, five.member(voter).readiness());
+            network.heal();
+            Await.until(() -> five.member(voter).leadershipTerm() > LATER_TERM);
+        }
+    }
+
     private void restartWithALaterVote() throws IOException {
         acquire(1);
         cluster.awaitReady();
         cluster.stop(VOTER);
-        voteLater(VOTER);
+        voteLater(cluster.directory(VOTER));
         acquire(2);
         cluster.start(VOTER);
         cluster.awaitReady();
     }
 
     /** A running node sees the vote too, because it has the file mapped. */
-    private void voteLater(final int node) throws IOException {
-        final File directory = cluster.directory(node).resolve("cluster").toFile();
+    private static void voteLater(final Path node) throws IOException {
+        final File directory = node.resolve("cluster").toFile();
         try (NodeStateFile state = new NodeStateFile(directory, false, 0)) {
             state.proposeMaxCandidateTermId(LATER_TERM, 0, System.currentTimeMillis());
         }

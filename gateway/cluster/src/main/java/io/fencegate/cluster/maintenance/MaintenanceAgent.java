@@ -236,7 +236,7 @@ public final class MaintenanceAgent implements Agent {
 
     private int tick(final long nowMs) {
         service.onMaintenanceTick();
-        service.onFeatureLevelReported(exchange.featureLevelOfAll());
+        service.onFeatureLevelReported(exchange.featureLevelOfAll(), exchange.featureLevelOfHeard());
         reportBootstrapValue();
         control.onTick();
         final boolean isSnapshotUnderWay = consensus != null && !consensus.isNeutral();

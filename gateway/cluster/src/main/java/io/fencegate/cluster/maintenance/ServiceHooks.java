@@ -14,8 +14,13 @@ public interface ServiceHooks {
         // A service with one level has nothing to enable.
     }
 
-    /** Reports the lowest feature level in the members' latest statuses, however old; 1 until each has sent one. */
-    default void onFeatureLevelReported(final int level) {
+    /**
+     * Reports the lowest feature level in the members' latest statuses, however old.
+     *
+     * @param level 1 until each member has sent one
+     * @param levelOfHeard without the members that have sent none
+     */
+    default void onFeatureLevelReported(final int level, final int levelOfHeard) {
         // A service with one level has nothing to enable.
     }
 

@@ -48,6 +48,7 @@ public final class StatusExchange implements AutoCloseable {
     private final int[] featureLevels;
     private final int[] bootstrapValues;
     private final boolean[] announcesProgress;
+    private final boolean[] isHeard;
     private boolean isBootstrapped;
     private long refused;
 
@@ -79,6 +80,7 @@ public final class StatusExchange implements AutoCloseable {
         featureLevels[memberId] = featureLevel;
         bootstrapValues = new int[endpoints.size()];
         announcesProgress = new boolean[endpoints.size()];
+        isHeard = new boolean[endpoints.size()];
         onFragment = (message, offset, length, header) -> {
             final MemberStatus status = MemberStatusDescriptor.decode(message, offset, length, publications.length);
             if (status == null || status.memberId() == memberId) {
@@ -88,6 +90,7 @@ public final class StatusExchange implements AutoCloseable {
                 featureLevels[status.memberId()] = (int) reserved;
                 bootstrapValues[status.memberId()] = (int) ((reserved & ~ANNOUNCES_PROGRESS) >>> Integer.SIZE);
                 announcesProgress[status.memberId()] = (reserved & ANNOUNCES_PROGRESS) != 0;
+                isHeard[status.memberId()] = true;
                 listener.accept(status);
             }
         };
@@ -133,6 +136,17 @@ public final class StatusExchange implements AutoCloseable {
     public int featureLevelOfAll() {
         return Math.max(
                 FEATURE_LEVEL_INITIAL, Arrays.stream(featureLevels).min().orElseThrow());
+    }
+
+    /** Like {@link #featureLevelOfAll()}, but leaves out the members that have sent no status. */
+    public int featureLevelOfHeard() {
+        int lowest = featureLevels[memberId];
+        for (int member = 0; member < featureLevels.length; member++) {
+            if (isHeard[member]) {
+                lowest = Math.min(lowest, featureLevels[member]);
+            }
+        }
+        return Math.max(FEATURE_LEVEL_INITIAL, lowest);
     }
 
     /**

@@ -1,14 +1,18 @@
 package io.fencegate.cluster.aeron.election;
 
+import io.aeron.FragmentAssembler;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.logbuffer.FragmentHandler;
-import io.fencegate.cluster.aeron.ConsensusSessions;
 import io.fencegate.cluster.rules.QuorumTracker;
+import java.lang.reflect.Field;
 import java.util.Arrays;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentRunner;
 
 /**
  * Keeps a member from joining a leader whose term is below its own vote, as Raft requires. Aeron would join it, and a
@@ -18,8 +22,8 @@ import org.agrona.DirectBuffer;
  * <a href="https://github.com/aeron-io/aeron/pull/2147">Aeron pull request 2147</a> describes another way to lose
  * commits.
  *
- * <p>Runs on the consensus thread, just before the module reads a message. So it also refuses an announcement that
- * arrived before the vote.
+ * <p>It wraps the handler of the private {@code ConsensusAdapter}, and so runs on the consensus thread just before the
+ * module reads a message. It therefore also refuses an announcement that arrived before the vote.
  */
 public final class StaleLeaderFilter {
     private static final int LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + NewLeadershipTermDecoder.BLOCK_LENGTH;
@@ -45,11 +49,15 @@ public final class StaleLeaderFilter {
     }
 
     /**
-     * Applies from the end of the module's first duty cycle, before which its election ignores all announcements. Call
-     * it as {@link ConsensusSessions#install}.
+     * Applies from the module's first message on. Call it after setting the context's thread factory, and before the
+     * launch, which then throws {@link IllegalStateException} if this version of Aeron has other fields.
      */
     public void install() {
-        ConsensusSessions.filterConsensus(consensus, this::before);
+        final ThreadFactory threads = consensus.threadFactory();
+        consensus.threadFactory(runner -> {
+            interpose(((AgentRunner) runner).agent());
+            return threads.newThread(runner);
+        });
     }
 
     /** Returns the term in which a member was refused as the leader since the last call, or {@code NO_TERM}. */
@@ -59,8 +67,25 @@ public final class StaleLeaderFilter {
         return term;
     }
 
+    private void interpose(final Agent module) {
+        try {
+            final Object adapter = field(module, "consensusAdapter").get(module);
+            final FragmentAssembler assembler =
+                    (FragmentAssembler) field(adapter, "fragmentAssembler").get(adapter);
+            field(assembler, "delegate").set(assembler, before(assembler.delegate()));
+        } catch (final ReflectiveOperationException changed) {
+            throw new IllegalStateException("this version of aeron-cluster is not supported: " + changed, changed);
+        }
+    }
+
+    private static Field field(final Object owner, final String name) throws NoSuchFieldException {
+        final Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+
     /** Returns a handler that passes on every message but the announcements of stale leaders. */
-    FragmentHandler before(final FragmentHandler module) {
+    private FragmentHandler before(final FragmentHandler module) {
         return (buffer, offset, length, frame) -> {
             if (isStaleAnnouncement(buffer, offset, length)) {
                 refusedTerms[announcement.leaderMemberId()] = announcement.leadershipTermId();

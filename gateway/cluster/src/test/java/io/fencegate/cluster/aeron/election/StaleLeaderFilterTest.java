@@ -84,9 +84,11 @@ class StaleLeaderFilterTest {
         assertEquals(ElectionState.FOLLOWER_REPLAY, member.state());
     }
 
+    /** The message is the first that the module reads, before the end of its first duty cycle. */
     private void receiveFiltered(final UnsafeBuffer message) {
-        filter.before((buffer, offset, length, header) -> member.receive(buffer, length))
-                .onFragment(message, 0, LENGTH, null);
+        filter.install();
+        member.createThread();
+        member.receive(message, LENGTH);
     }
 
     private UnsafeBuffer announcement(final long term) {
