@@ -116,7 +116,8 @@ class FullDiskRecoveryTest {
         }
         failOver.run();
         try (PolledLog ledger = takeOver(client, "ledger", 50)) {
-            ledger.snapshot();
+            // Retention may be making a copy in the reserve, and frees the original only afterwards.
+            Await.slowlyUntil(() -> isAccepted(ledger::snapshot), () -> "waiting for a snapshot: free=" + freeLength());
             // A holder that sees a refusal trims at its newest snapshot.
             appendUntilRefused(() -> ledger.append(BATCH));
             awaitSpace(() -> ledger.append(BATCH));
