@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.cluster.config.PortFinder;
-import io.fencegate.testsupport.Await;
+import io.fencegate.codecs.internal.FileTree;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +37,10 @@ class HostChangesTest {
 
     @TempDir
     private Path directory;
+
+    /** A host that is killed for good leaves its media drivers' files here. */
+    @TempDir
+    private Path memory;
 
     private String secret;
 
@@ -114,17 +117,14 @@ class HostChangesTest {
 
         for (final boolean isRolledBack : new boolean[] {true, false}) {
             first.kill();
-            IoUtil.delete(dataOf(0).toFile(), false);
+            first.awaitExit();
+            FileTree.delete(dataOf(0));
             if (isRolledBack) {
                 Files.move(snapshot, dataOf(0));
             } else {
                 expect(0, "REQUESTED", "server create --members " + list(0) + " --dir " + dataOf(0));
             }
-            Await.slowlyUntil(
-                    () -> InProcess.run("status", "--url", "fencegate://" + list(1))
-                                    .exitCode()
-                            == 1,
-                    () -> "the others serve without it");
+            // The others have not missed it yet.
             first = start(0, 0);
             awaitReady(first);
 
@@ -138,7 +138,7 @@ class HostChangesTest {
         return servers.start(
                 directory,
                 ("server --members " + list(members) + " --node " + node + " --dir " + dataOf(host) + " --secret "
-                                + secret)
+                                + secret + " --set memory.directory=" + memory)
                         .split(" "));
     }
 

@@ -174,11 +174,6 @@ public final class ClusterNode implements AutoCloseable {
         return isStopped.get();
     }
 
-    /** {@return whether every other member has sent its status lately, and has the cluster's log} */
-    public boolean hearsAllMembers() {
-        return maintenance.areAllActive();
-    }
-
     /** Returns whether the node has been ready at any time since its launch. */
     boolean hasBeenReady() {
         return maintenance.hasBeenReady();

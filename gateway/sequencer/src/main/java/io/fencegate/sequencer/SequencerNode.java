@@ -255,15 +255,6 @@ public final class SequencerNode implements AutoCloseable {
     }
 
     /**
-     * Internal: returns whether every other node has sent its status lately, and has the cluster's log.
-     *
-     * @return false until this node has started Raft
-     */
-    public boolean hearsAllNodes() {
-        return runs.latest().node().hearsAllMembers();
-    }
-
-    /**
      * Internal: returns the means to end the log for a resize.
      *
      * @return that of the node's latest run

@@ -55,7 +55,7 @@ final class ControlHandler implements AutoCloseable {
             return host.state().toMessage();
         }
         if (request == Request.FOLLOW && host.slot().list().equals(message.list())) {
-            // Hosts show each other their list while one is missing, which is no step of a change.
+            // Hosts show each other their list all the time, which is no step of a change.
             return Message.EMPTY;
         }
         stepsUnderWay.incrementAndGet();

@@ -104,11 +104,6 @@ final class HostNodes implements AutoCloseable {
                 && member().filter(member -> member.state() == NodeState.READY).isPresent();
     }
 
-    /** Returns whether the sequencer node misses the status of another. */
-    boolean lacksPeer() {
-        return sequencer().filter(own -> !own.hearsAllNodes()).isPresent();
-    }
-
     Optional<SequencerNode> sequencer() {
         return Optional.ofNullable(sequencer);
     }

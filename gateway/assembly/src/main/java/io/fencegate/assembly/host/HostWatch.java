@@ -23,8 +23,9 @@ import java.util.stream.Stream;
 
 /**
  * Asks the other hosts for their lists while this one does not serve. That is how it learns of a change that it has
- * missed. While another host is missing, it shows that one the list, because a directory that is lost or rolled back may
- * know of no other host. It also finishes a resize whose command has gone, because the cluster serves nobody until then.
+ * missed. It shows them a list that has changed, because a directory that is lost or rolled back may know of no other
+ * host, and its server may be back before anyone has missed it. It also finishes a resize whose command has gone,
+ * because the cluster serves nobody until then.
  *
  * <p>It has a thread of its own.
  */
@@ -87,7 +88,7 @@ final class HostWatch implements AutoCloseable {
                     compare();
                     finishAbandonedResize();
                 }
-                if (!isClosed && host.nodes().filter(HostNodes::lacksPeer).isPresent()) {
+                if (!isClosed && host.nodes().flatMap(HostNodes::sequencer).isPresent()) {
                     showList();
                 }
             } catch (final RuntimeException failed) {

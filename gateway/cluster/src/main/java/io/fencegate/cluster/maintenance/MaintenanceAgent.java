@@ -64,7 +64,6 @@ public final class MaintenanceAgent implements Agent {
     private long nextReadinessCheckMs;
     private long nextTickMs;
     private volatile boolean hasBeenReady;
-    private volatile boolean areAllActive;
     private volatile NodeState readiness = NodeState.WAITING;
 
     /**
@@ -129,11 +128,6 @@ public final class MaintenanceAgent implements Agent {
     /** Returns whether any readiness check has succeeded. Any thread may call this. */
     public boolean hasBeenReady() {
         return hasBeenReady;
-    }
-
-    /** Returns whether all other members were active at the latest tick. Any thread may call this. */
-    public boolean areAllActive() {
-        return areAllActive;
     }
 
     /** Returns the positions of the log and snapshots at the latest tick. Any thread may call this. */
@@ -252,7 +246,7 @@ public final class MaintenanceAgent implements Agent {
         if (consensus == null) {
             return join(nowMs, own);
         }
-        areAllActive = members.isComplete(nowMs, membership.initialIncarnations());
+        final boolean areAllActive = members.isComplete(nowMs, membership.initialIncarnations());
         service.onFeatureLevelOfAll(areAllActive ? exchange.featureLevelOfAll() : StatusExchange.FEATURE_LEVEL_INITIAL);
         if (areAllActive) {
             nextTickMs = nowMs + node.config().tickMs();
