@@ -884,7 +884,7 @@
                 <tests.full>true</tests.full>
                 <tests.excluded/>
                 <test.driver.flags>--add-opens=java.base/sun.nio.ch=ALL-UNNAMED</test.driver.flags>
-                <test.fork.timeout>7200</test.fork.timeout>
+                <test.fork.timeout>14400</test.fork.timeout>
             </properties>
         </profile>
         <profile>

@@ -50,6 +50,7 @@ final class SimulatedPartition {
                 context.counters(),
                 settings.times(),
                 WRITE_TIMEOUT_NS,
+                settings.gateway().sessions().answersPendingMax(),
                 false,
                 true,
                 false);

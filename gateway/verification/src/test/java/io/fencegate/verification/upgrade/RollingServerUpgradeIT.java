@@ -30,10 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
  * Three hosts of {@code fencegate server} go from release 1da1b4e5 to this one, one at a time, and back, while clients of both
  * releases hold locks with the default TTL. The system property {@code release.1da1b4e5} may name a built checkout, and
  * {@code python} an interpreter that has redis-py; otherwise the test builds the one and installs the other.
+ *
+ * <p>It runs alone, because the released servers keep deposing their leaders on an overloaded machine.
  */
 @Tag("full")
 @Timeout(890)
-class RollingServerUpgradeTest {
+class RollingServerUpgradeIT {
     private static final long TIMEOUT_MS = 120_000;
     private static final String NEW_TLS = "new-tls";
 
