@@ -104,6 +104,7 @@ public final class Simulation {
                 counters,
                 settings.times(),
                 WRITE_TIMEOUT_NS,
+                settings.gateway().sessions().answersPendingMax(),
                 plan.hasLogs(),
                 settings.cluster().hasCheckIns(),
                 plan.measuresLinks());

@@ -19,6 +19,7 @@ import java.util.List;
  * @param counters of what went wrong
  * @param times of calls
  * @param writeTimeoutNs how long a writer tries to settle its writes
+ * @param responsesPendingMax the gateway's limit for a session
  * @param hasLogs whether clients ask for offsets, and take resources over
  * @param hasCheckIns whether the gateway checks in, so that seals may be bound to its floor
  * @param measuresLinks whether timers count from the last progress, and allow for the link's delay
@@ -32,6 +33,7 @@ public record ClientContext(
         FaultCounters counters,
         CallTimes times,
         long writeTimeoutNs,
+        int responsesPendingMax,
         boolean hasLogs,
         boolean hasCheckIns,
         boolean measuresLinks) {}

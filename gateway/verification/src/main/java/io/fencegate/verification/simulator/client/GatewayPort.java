@@ -34,6 +34,9 @@ import org.agrona.DirectBuffer;
  * Aeron's order within a session. On a network without that order, a late copy of the refused write could be
  * acknowledged in place of the new one, so there the port starts a new session before it reuses a sequence.
  *
+ * <p>The library keeps its requests within the gateway's limit of pending responses. This port exceeds that limit, so
+ * that writers meet {@code OVERLOADED}, but only until the faults stop.
+ *
  * <p>One thread.
  */
 final class GatewayPort implements SessionPort {
@@ -70,6 +73,9 @@ final class GatewayPort implements SessionPort {
 
     private int member;
     private boolean isReadTimed;
+
+    /** Counts only the writes since the faults stopped, because an earlier one may have been lost. */
+    private int writesPending;
 
     private record WriteId(int handle, long token, long sequence) {}
 
@@ -231,6 +237,7 @@ final class GatewayPort implements SessionPort {
     }
 
     private void onWriteAccepted(final Reply reply) {
+        writesPending = Math.max(0, writesPending - 1);
         final WriterSession writer = writer(reply);
         if (writer == null
                 || !writer.onAccepted(reply.sequence(), reply.verdict(), reply.generation(), reply.position())) {
@@ -239,6 +246,7 @@ final class GatewayPort implements SessionPort {
     }
 
     private void onWriteRefused(final Reply reply) {
+        writesPending = Math.max(0, writesPending - 1);
         final WriterSession writer = writer(reply);
         if (writer == null
                 || !writer.onRefused(
@@ -370,13 +378,24 @@ final class GatewayPort implements SessionPort {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        if (!isActive || !claimSequence(new WriteId(handle, token, sequence), payloadCrc)) {
+        if (!mayWrite() || !claimSequence(new WriteId(handle, token, sequence), payloadCrc)) {
             return false;
         }
         final byte[] payload = new byte[length];
         buffer.getBytes(offset, payload);
         send(Request.write(connection, clientId, handle, token, sequence, payloadCrc, payload));
+        onWriteSent();
         return true;
+    }
+
+    private boolean mayWrite() {
+        return isActive && writesPending < context.responsesPendingMax();
+    }
+
+    private void onWriteSent() {
+        if (context.network().isCalm()) {
+            writesPending++;
+        }
     }
 
     /** Ends an unordered session that has carried other bytes under this sequence, and then returns false. */
@@ -400,7 +419,7 @@ final class GatewayPort implements SessionPort {
 
     @Override
     public boolean offerAppend(final int handle, final long token, final long sequence, final Batch batch) {
-        if (!isActive || !claimSequences(handle, token, sequence, batch)) {
+        if (!mayWrite() || !claimSequences(handle, token, sequence, batch)) {
             return false;
         }
         final AppendRecords records = new AppendRecords();
@@ -419,6 +438,7 @@ final class GatewayPort implements SessionPort {
             send(new Request(
                     Request.Kind.APPEND, connection, 0, clientId, null, token, 0, handle, sequence, 0, packed, part));
         }
+        onWriteSent();
         if (batch.count() > PART_COUNT_MAX) {
             context.counters().count(FaultKind.BATCH_IN_PARTS);
         }
@@ -460,6 +480,7 @@ final class GatewayPort implements SessionPort {
             writerByTrim.clear();
             routes.clear();
             sentCrcs.clear();
+            writesPending = 0;
             calls.onSessionLost();
         }
     }

@@ -89,6 +89,11 @@ public final class Network {
                 : new OrderedStream(this, scheduler, from, to);
     }
 
+    /** {@return whether the run's faults have stopped} */
+    public boolean isCalm() {
+        return isCalm;
+    }
+
     /** {@return whether a stream delivers its messages in order and at most once, as Aeron does} */
     public boolean isOrdered() {
         return !settings.isDatagram();
