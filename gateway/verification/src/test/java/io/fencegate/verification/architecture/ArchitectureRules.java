@@ -70,7 +70,7 @@ final class ArchitectureRules {
                             "replica",
                             "client",
                             "tuning")),
-            Map.entry("testkit", Set.of("core", "journal", "client", "assembly")),
+            Map.entry("testkit", Set.of("core", "codecs.internal", "journal", "client", "assembly")),
             Map.entry(
                     "app",
                     Set.of(
