@@ -3,6 +3,7 @@ package io.fencegate.client.session.lease;
 import io.fencegate.client.session.RequestIds;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The acquire phase of a lease. A lease that is granted from the queue runs only briefly, so it is renewed at once. A
@@ -65,9 +66,9 @@ public final class AcquireSession {
     public LeaseCommand next(final long nowNs) {
         switch (state) {
             case ACQUIRING:
-                return acquire.isDone() ? onAcquired() : cancelIfRequested(nowNs);
+                return acquire.isDone() ? onAcquired(nowNs) : cancelIfRequested(nowNs);
             case CANCELLING:
-                return acquire.isDone() ? onAcquired() : onCancelled();
+                return acquire.isDone() ? onAcquired(nowNs) : onCancelled();
             case RENEWING:
                 onRenewed();
                 return null;
@@ -118,7 +119,7 @@ public final class AcquireSession {
         return null;
     }
 
-    private LeaseCommand onAcquired() {
+    private LeaseCommand onAcquired(final long nowNs) {
         if (acquire.isTimedOut()) {
             state = State.TIMED_OUT;
             return acquire.pace().isSent() && acquire.waitMs() > 0
@@ -127,7 +128,7 @@ public final class AcquireSession {
         }
         final LeaseVerdict verdict = outcome().verdict();
         if (verdict == LeaseVerdict.REQUEST_TOO_OLD && !isResubmitted) {
-            return resubmit();
+            return resubmit(nowNs);
         }
         if (verdict == LeaseVerdict.WAIT_CANCELLED && isCancelRequested) {
             state = State.CANCELLED;
@@ -144,15 +145,21 @@ public final class AcquireSession {
     }
 
     /** The sequencer has forgotten its response. If that was a grant, a new acquire returns the same grant. */
-    private LeaseCommand resubmit() {
+    private LeaseCommand resubmit(final long nowNs) {
         state = State.ACQUIRING;
         isResubmitted = true;
         isDeadlineShortened = false;
         acquire = LeaseCommand.acquire(
-                        acquire.clientId(), requestIds.next(), acquire.resource(), acquire.ttlMs(), acquire.waitMs())
+                        acquire.clientId(), requestIds.next(), acquire.resource(), acquire.ttlMs(), waitLeftMs(nowNs))
                 .labelled(acquire.label());
         decisive = acquire;
         return acquire;
+    }
+
+    /** A wait that has passed is not 0, so that it still ends as {@code WAIT_TIMED_OUT}. */
+    private long waitLeftMs(final long nowNs) {
+        final long waitedMs = TimeUnit.NANOSECONDS.toMillis(acquire.pace().elapsedNs(nowNs));
+        return Math.min(acquire.waitMs(), Math.max(1, acquire.waitMs() - waitedMs));
     }
 
     private void onRenewed() {

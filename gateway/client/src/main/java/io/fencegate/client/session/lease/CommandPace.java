@@ -19,6 +19,7 @@ public final class CommandPace {
     private long deadlineNs = LeaseCommand.NO_DEADLINE;
     private long sentEpoch;
     private long firstSentNs;
+    private long firstAttemptNs;
     private boolean isSent;
     private boolean wasQueued;
 
@@ -57,6 +58,7 @@ public final class CommandPace {
         if (!isSent) {
             isSent = true;
             firstSentNs = realNs;
+            firstAttemptNs = nowNs;
         }
     }
 
@@ -69,6 +71,11 @@ public final class CommandPace {
 
     void onEarly(final long nowNs) {
         resendNs += Math.min(0, nowNs + EARLY_PAUSE_NS - resendNs);
+    }
+
+    /** Returns the time since the first attempt, by the clock of the deadlines. */
+    long elapsedNs(final long nowNs) {
+        return isSent ? nowNs - firstAttemptNs : 0;
     }
 
     /** Makes the command due at once. */

@@ -10,6 +10,7 @@ import io.fencegate.client.session.RequestIds;
 import io.fencegate.client.session.lease.AcquireSession.State;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,16 @@ class AcquireSessionTest {
         assertNull(next());
         assertEquals(State.GRANTED, law.state());
         assertEquals(7, law.grant().token());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"45000, 15000", "60000, 1", "61000, 1"})
+    void theNewOneWaitsOnlyForTheRestOfTheTime(final long waitedMs, final long waitLeftMs) {
+        queued();
+        nowNs += TimeUnit.MILLISECONDS.toNanos(waitedMs);
+        acquire.answer().onRefused(LeaseVerdict.REQUEST_TOO_OLD, 0, 0, LeaseEnd.UNKNOWN);
+
+        assertEquals(waitLeftMs, next().waitMs());
     }
 
     @Test
