@@ -40,6 +40,12 @@ class SimulatorTest {
         assertNull(CheckedRun.of(Plan.of(719_809)).failure());
     }
 
+    /** In this seed, the response to an open arrives after the writer has given up and sent another. */
+    @Test
+    void aLateResponseDoesNotEndTheNextOpen() {
+        assertNull(CheckedRun.of(Plan.of(1_017_202)).failure());
+    }
+
     @Test
     void aSeedDecidesEverything() {
         assertDeterministic(SimulationMode.SINGLE, 20);

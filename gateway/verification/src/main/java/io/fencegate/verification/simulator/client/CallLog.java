@@ -31,10 +31,13 @@ final class CallLog {
     private final History history;
     private final Scheduler scheduler;
     private final Actor client;
-    private final Map<WriterSession, Long> opens = new LinkedHashMap<>();
+    private final Map<WriterSession, Open> opens = new LinkedHashMap<>();
     private final Map<WriterSession, ArrayDeque<Long>> writes = new HashMap<>();
     private final Map<Long, Read> reads = new LinkedHashMap<>();
     private long ops;
+
+    /** A writer's latest open. The writer ignores responses to its earlier ones, and so does the history. */
+    private record Open(long op, long correlationId) {}
 
     /** A read under way. */
     private record Read(long op, String resource) {}
@@ -89,33 +92,44 @@ final class CallLog {
                 .word(loss.end()));
     }
 
-    void onOpenCalled(final WriterSession writer) {
+    void onOpenCalled(final WriterSession writer, final long correlationId) {
         onOpenEnded(writer, Words.UNANSWERED, null);
-        opens.put(writer, ++ops);
+        opens.put(writer, new Open(++ops, correlationId));
         onCalled(EventKind.OPEN_CALLED, ops, writer.grant());
     }
 
     void onOpened(final WriterSession writer, final Reply reply) {
-        onOpenEnded(writer, reply.verdict().name(), reply);
+        if (isForLatestOpen(writer, reply)) {
+            onOpenEnded(writer, reply.verdict().name(), reply);
+        }
     }
 
     /** Such a response reports the write, but not the state in which the open found the resource. */
-    void onOpenedAndWritten(final WriterSession writer) {
-        onOpenEnded(writer, Words.UNANSWERED, null);
+    void onOpenedAndWritten(final WriterSession writer, final Reply reply) {
+        if (isForLatestOpen(writer, reply)) {
+            onOpenEnded(writer, Words.UNANSWERED, null);
+        }
     }
 
     void onOpenRefused(final WriterSession writer, final Reply reply) {
-        onOpenEnded(writer, reply.verdict().name(), reply);
+        if (isForLatestOpen(writer, reply)) {
+            onOpenEnded(writer, reply.verdict().name(), reply);
+        }
+    }
+
+    private boolean isForLatestOpen(final WriterSession writer, final Reply reply) {
+        final Open open = opens.get(writer);
+        return open != null && open.correlationId() == reply.correlationId();
     }
 
     private void onOpenEnded(final WriterSession writer, final String word, final Reply reply) {
-        final Long op = opens.remove(writer);
-        if (op == null) {
+        final Open open = opens.remove(writer);
+        if (open == null) {
             return;
         }
         final Grant grant = writer.grant();
         final EventBuilder event = event(EventKind.OPEN_ENDED)
-                .op(op)
+                .op(open.op())
                 .resource(grant.resource())
                 .clientId(grant.clientId())
                 .token(grant.token())
@@ -131,7 +145,7 @@ final class CallLog {
 
     void onSessionLost() {
         for (final WriterSession writer : Map.copyOf(opens).keySet().stream()
-                .sorted((a, b) -> Long.compare(opens.get(a), opens.get(b)))
+                .sorted((a, b) -> Long.compare(opens.get(a).op(), opens.get(b).op()))
                 .toList()) {
             onOpenEnded(writer, Words.UNANSWERED, null);
         }

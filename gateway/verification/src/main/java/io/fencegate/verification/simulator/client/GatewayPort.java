@@ -216,7 +216,7 @@ final class GatewayPort implements SessionPort {
                 reply.position());
         if (reply.kind() == AnswerKind.OPENED_AND_WRITTEN) {
             context.counters().count(FaultKind.WRITTEN_WITH_OPEN);
-            calls.onOpenedAndWritten(writer);
+            calls.onOpenedAndWritten(writer, reply);
             writer.onOpenedAndWritten(reply.correlationId(), found, reply.offset());
         } else {
             calls.onOpened(writer, reply);
@@ -335,7 +335,7 @@ final class GatewayPort implements SessionPort {
         correlationId++;
         final Grant grant = writer.grant();
         writerByOpen.put(correlationId, writer);
-        calls.onOpenCalled(writer);
+        calls.onOpenCalled(writer, correlationId);
         send(Request.open(connection, correlationId, grant.clientId(), grant.resource(), grant.token(), grant.seal()));
         return correlationId;
     }
@@ -352,7 +352,7 @@ final class GatewayPort implements SessionPort {
         final byte[] packed = new byte[batch.packedLength()];
         batch.packed().getBytes(0, packed);
         writerByOpen.put(++correlationId, writer);
-        calls.onOpenCalled(writer);
+        calls.onOpenCalled(writer, correlationId);
         send(new Request(
                 Request.Kind.OPEN_AND_WRITE,
                 connection,
