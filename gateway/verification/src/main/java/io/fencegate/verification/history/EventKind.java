@@ -124,7 +124,10 @@ public enum EventKind {
     CEILING_STORED,
 
     /** A start may have lost fences, and refuses every token up to its ceiling: token. */
-    CEILING_APPLIED;
+    CEILING_APPLIED,
+
+    /** The sequencer got an acquire again, so late that it may have forgotten the first copy: resource, clientId. */
+    ACQUIRE_REPEATED_LATE;
 
     private static final String CALLED = "_CALLED";
     private static final String ENDED = "_ENDED";

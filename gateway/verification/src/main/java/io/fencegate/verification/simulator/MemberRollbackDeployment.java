@@ -174,7 +174,7 @@ final class MemberRollbackDeployment implements Deployment {
             sites.forEach(site -> site.empty(floor));
             source.found(floor, () -> {
                 isReplacing = false;
-                sites.forEach(MemberSite::start);
+                sites.stream().filter(site -> site != source).forEach(MemberSite::start);
             });
         });
     }

@@ -9,6 +9,7 @@ import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.simulator.plan.SimulationMode;
 import io.fencegate.verification.simulator.seeds.SeedTotals;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,24 @@ class RollbackSimulatorIT {
         final SeedTotals totals = assertSeedsPass(mode, 1, isReplicated ? SEEDS_REPLICATED : SEEDS);
 
         assertCovered(totals, mode.faultKinds(), Property.S3);
+    }
+
+    /** In this seed, the member with the imported journal checks in so late that the others could raise fences. */
+    @Test
+    void aNewClusterWaitsForItsFirstMember() throws InterruptedException {
+        assertSeedsPass(SimulationMode.of(true, true), 1_000_143, 1);
+    }
+
+    /** In this seed, a report that was sent before a member was wiped arrives after that member has reseeded. */
+    @Test
+    void aMemberReseedsAgainAfterALateReportOfItsLostDirectory() throws InterruptedException {
+        assertSeedsPass(SimulationMode.of(true, true), 1_008_641, 1);
+    }
+
+    /** In this seed, a copy of an acquire arrives after the sequencer has forgotten its client, and is granted. */
+    @Test
+    void aGrantForALateCopyBelongsToTheFirstCall() throws InterruptedException {
+        assertSeedsPass(SimulationMode.of(true, true), 1_016_942, 1);
     }
 
     @ParameterizedTest(name = "replicated={0}")

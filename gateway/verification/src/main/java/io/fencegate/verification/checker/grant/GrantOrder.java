@@ -42,9 +42,10 @@ public final class GrantOrder implements Checker {
         private final Map<Call, Asked> open = new LinkedHashMap<>();
         private Asked first;
         private Asked unanswered;
+        private boolean isRepeatedLate;
 
         Asked earliest(final long forgottenAt) {
-            if (first.call.index() < forgottenAt) {
+            if (isRepeatedLate || first.call.index() < forgottenAt) {
                 return first;
             }
             final Iterator<Asked> opens = open.values().iterator();
@@ -82,6 +83,7 @@ public final class GrantOrder implements Checker {
                 }
             }
             case ISSUED -> onIssued(event);
+            case ACQUIRE_REPEATED_LATE -> onRepeatedLate(event);
             default -> {
                 // Not about the order of grants.
             }
@@ -114,6 +116,13 @@ public final class GrantOrder implements Checker {
             // A number that is used again tells nothing.
             final Number number = new Number(called.clientId(), called.op());
             byNumber.put(number, byNumber.containsKey(number) ? null : asked);
+        }
+    }
+
+    private void onRepeatedLate(final Event event) {
+        final Asking calls = asking.get(keyOf(event));
+        if (calls != null) {
+            calls.isRepeatedLate = true;
         }
     }
 

@@ -9,11 +9,14 @@ import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.checkin.Server;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.core.registry.Stamp;
 import io.fencegate.verification.simulator.environment.Actor;
 import io.fencegate.verification.simulator.environment.FaultKind;
 import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.replica.SimulatedMember;
 import io.fencegate.verification.simulator.replica.VolumeSnapshot;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -43,11 +46,17 @@ public final class MemberSite {
     private boolean isHeld;
     private boolean isChecked;
 
+    /** Waits for the first start on an imported journal, or is null. */
+    private Runnable onOffered;
+
     /** For the checks: whether the directory is of a replaced cluster, and the last report that was accepted. */
     private boolean isReplaced;
 
     private CheckIn reported;
     private long rebuildsAtReport;
+
+    /** Stamps that were unconfirmed when their directory was taken away. Their reports may still arrive. */
+    private final Set<Stamp> orphaned = new HashSet<>();
 
     /** A copy of a member's whole directory, which may be put back once. */
     public record Volume(VolumeSnapshot data, CheckInState state, long floor, Server.Role role, boolean isSource) {}
@@ -97,6 +106,7 @@ public final class MemberSite {
 
     /** Gives a stopped member another directory. Only the checks learn whether it is outdated. */
     public void use(final Volume volume, final boolean isOutdated) {
+        rememberPending();
         member.attach(volume.data(), isOutdated);
         isReplaced = isOutdated && volume.floor() < floor;
         state = volume.state();
@@ -107,8 +117,15 @@ public final class MemberSite {
 
     /** Deletes a stopped member's directory. */
     public void wipe() {
+        rememberPending();
         member.wipe();
         empty(floor);
+    }
+
+    private void rememberPending() {
+        if (!state.pending().isNone()) {
+            orphaned.add(state.pending());
+        }
     }
 
     /** Makes a stopped member one of a new cluster, which has copied its journal from the imported one. */
@@ -145,22 +162,27 @@ public final class MemberSite {
                 (standing, token) -> then.accept(token));
     }
 
-    /** The second step: the journal becomes the first one of a new cluster, and is reported before that forms. */
+    /**
+     * The second step: the journal becomes the first one of a new cluster. It is reported, and the member starts.
+     *
+     * @param then called once the other members can copy the journal, which is no longer an imported one by then
+     */
     public void found(final long newFloor, final Runnable then) {
         empty(newFloor);
         state = state.with(Intent.REPLACE);
         role = Server.Role.IMPORTED;
         isSource = true;
+        onOffered = then;
         newSession();
-        reportImported(then);
+        reportImported();
     }
 
-    private void reportImported(final Runnable then) {
+    private void reportImported() {
         exchange(hasResponse -> {
             if (session.phase() == Phase.REPORTING) {
-                then.run();
+                start();
             } else {
-                client.retry(() -> reportImported(then));
+                client.retry(this::reportImported);
             }
         });
     }
@@ -182,7 +204,13 @@ public final class MemberSite {
             context.checker().report("a replaced cluster's directory is not refused: member=" + member.id());
         }
         isChecked = true;
+        role = Server.Role.MEMBER;
         member.start();
+        if (onOffered != null) {
+            final Runnable waiting = onOffered;
+            onOffered = null;
+            waiting.run();
+        }
     }
 
     private void report() {
@@ -224,9 +252,23 @@ public final class MemberSite {
             member.markRolledBack();
             state = state.refused(null).with(Intent.RESEED);
             start();
+        } else if (objection == Objection.ROLLED_BACK && isOvertakenByOrphan()) {
+            // Its log is intact, but it cannot know that, and copies everything again.
+            context.counters().count(FaultKind.REFUSED_ROLLED_BACK);
+            wipe();
+            start();
         } else {
             context.checker().report("a member is refused wrongly: member=" + member.id() + " refusal=" + objection);
         }
+    }
+
+    /** Whether a report of an earlier directory arrived after this one had looked, and before its first report. */
+    private boolean isOvertakenByOrphan() {
+        final Stamp registered =
+                session.standing().progress().reports().get(member.id()).stamp();
+        return orphaned.contains(registered)
+                && registered.count() == state.confirmed().count() + 1
+                && !registered.equals(state.pending());
     }
 
     private void newSession() {
@@ -262,7 +304,6 @@ public final class MemberSite {
             if (member.isPutBack()) {
                 context.checker().report("a member votes with an outdated log: member=" + member.id());
             }
-            role = Server.Role.MEMBER;
             context.scope().bindSeals(member.sealer(), floor);
             context.checker().tickets().check(floor, member.sealer());
             newSession();

@@ -68,10 +68,12 @@ final class Auditor {
     private final StandingDecoder standing = new StandingDecoder();
     private final TreeMap<Integer, Long> floors = new TreeMap<>();
     private final LeaseTimes times = new LeaseTimes();
+    private final LateRepeats repeats;
     private int audited;
     private int watchPosition;
 
-    Auditor(final History history, final Scheduler scheduler, final FaultCounters counters) {
+    Auditor(final History history, final Scheduler scheduler, final FaultCounters counters, final long answersKeptMs) {
+        repeats = new LateRepeats(history, answersKeptMs);
         this.counters = counters;
         this.history = history;
         this.scheduler = scheduler;
@@ -138,6 +140,7 @@ final class Auditor {
         if (position <= audited) {
             return;
         }
+        repeats.onEntry(entry, times.logTimeMs(), scheduler.nowNs());
         if (entry.number() == SESSION) {
             watchPosition = position;
         } else if (restored > 0 && restored >= watchPosition) {

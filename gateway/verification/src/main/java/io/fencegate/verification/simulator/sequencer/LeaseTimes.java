@@ -79,6 +79,10 @@ final class LeaseTimes {
         }
     }
 
+    long logTimeMs() {
+        return logTimeMs;
+    }
+
     private void onTick(final String resource, final Run run) {
         if (run.deadlineMs <= logTimeMs && ++run.ticksOver > TICKS_MAX) {
             say("a lease outlives its time", resource, run);

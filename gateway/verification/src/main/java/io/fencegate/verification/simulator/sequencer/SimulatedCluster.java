@@ -79,7 +79,8 @@ public final class SimulatedCluster {
         this.random = random;
         this.counters = counters;
         this.history = history;
-        this.auditor = new Auditor(history, scheduler, counters);
+        this.auditor =
+                new Auditor(history, scheduler, counters, settings.limits().answersKeptMs());
         resizes = new ResizeTracker(settings.nodes());
         for (int i = 0; i < settings.addresses(); i++) {
             nodes.add(new SimulatedNode(this, scheduler, settings, i));
