@@ -113,7 +113,7 @@ final class HostsRun {
             return violations;
         } finally {
             supervisor.killAll();
-            workload.clients().stop();
+            workload.clients().stopOrReport(violations::add);
         }
     }
 

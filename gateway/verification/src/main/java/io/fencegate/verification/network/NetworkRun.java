@@ -73,7 +73,7 @@ final class NetworkRun {
             violations.add(step + ": " + failed.getMessage());
             deployment.diagnose(terminal);
             deployment.members().forEach(Member::kill);
-            clients.stop();
+            clients.stopOrReport(violations::add);
         }
         summary.with("faults", completed).with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs));
         deployment.tlsProxies().ifPresent(proxies -> summary.with("proxyKills", proxies.kills()));

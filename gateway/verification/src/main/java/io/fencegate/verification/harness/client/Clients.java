@@ -1,5 +1,6 @@
 package io.fencegate.verification.harness.client;
 
+import io.fencegate.app.cli.CommandException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.relay.ProxyAddresses;
@@ -133,5 +134,18 @@ public final class Clients {
         loops.stop();
         Await.until("the clients to stop", () -> threads.stream().noneMatch(Thread::isAlive));
         return List.copyOf(trackers);
+    }
+
+    /** Stops the threads of a run that may have failed. Any that remain are reported, and so hide no earlier failure. */
+    public void stopOrReport(final Consumer<String> violations) {
+        try {
+            stop();
+        } catch (final CommandException timedOut) {
+            violations.accept(timedOut.getMessage() + ": "
+                    + threads.stream()
+                            .filter(Thread::isAlive)
+                            .map(Thread::getName)
+                            .toList());
+        }
     }
 }
