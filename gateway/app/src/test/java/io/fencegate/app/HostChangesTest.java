@@ -4,11 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.assembly.control.ControlClient;
+import io.fencegate.assembly.control.HostList;
+import io.fencegate.assembly.control.Message;
+import io.fencegate.assembly.control.Request;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.codecs.internal.FileTree;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HostChangesTest {
     private static final int PORTS_APART = 6;
     private static final int PORTS = 54;
+    private static final int CONTROL_PORT_OFFSET = 2;
 
     @RegisterExtension
     private final SpawnedServers servers = new SpawnedServers();
@@ -131,6 +140,37 @@ class HostChangesTest {
             assertFalse(first.err().contains("members=1 "), first.err());
             assertEquals("one\n", call(0, "", "read orders --all").out());
         }
+    }
+
+    @Test
+    @Tag("full")
+    void aHostThatIsShownAReplacementWhileItStartsServes() throws Exception {
+        expect(0, "REQUESTED", "server create --members " + list(0, 1, 2) + " --node 0 --dir " + dataOf(0));
+        final List<Spawned> hosts = List.of(start(0, 0, 1, 2), start(1, 0, 1, 2), start(2, 0, 1, 2));
+        for (final Spawned host : hosts) {
+            awaitReady(host);
+        }
+        final String ticket = call(0, "", "acquire orders --ttl 1h").out().strip();
+        for (final Spawned host : hosts.subList(1, 3)) {
+            host.kill();
+            host.awaitExit();
+        }
+        // The replacement of the third host has reached only the first.
+        final ControlClient client = new ControlClient(new SealKeyFile(Path.of(secret))::all);
+        final HostList replaced = client.stateOf(list(0)).list().replacing(2, list(3), 1);
+        client.call(list(0), Request.FOLLOW, Message.EMPTY.with(replaced));
+
+        // The second host waits for this port's response, and is shown the new list meanwhile.
+        try (ServerSocket silent = new ServerSocket()) {
+            silent.bind(new InetSocketAddress("127.0.0.1", port + 2 * PORTS_APART + CONTROL_PORT_OFFSET));
+            final Spawned second = start(1, 0, 1, 2);
+            Await.slowlyUntil(() -> !client.statesOf(List.of(list(1))).isEmpty(), () -> "no control port");
+            client.call(list(1), Request.FOLLOW, Message.EMPTY.with(replaced));
+            second.awaitErr("gateway member started");
+        }
+
+        call(1, "one\n", "write orders --ticket " + ticket);
+        assertEquals("one\n", call(0, "", "read orders --all").out());
     }
 
     private Spawned start(final int host, final int... members) throws IOException {

@@ -99,9 +99,20 @@ final class HostWatch implements AutoCloseable {
 
     /** Returns whether the host waits, or has been given another place. */
     private boolean compare() {
-        final HostSlot own = host.slot();
-        final Map<String, HostState> states = client.statesOf(hostsToAsk(own));
-        states.values().forEach(state -> host.inheritTtls(state.ttls()));
+        while (true) {
+            final HostSlot own = host.slot();
+            final Map<String, HostState> states = client.statesOf(hostsToAsk(own));
+            states.values().forEach(state -> host.inheritTtls(state.ttls()));
+            synchronized (host) {
+                // A list that another host has shown meanwhile may name other hosts, and starts no servers.
+                if (own.equals(host.slot())) {
+                    return compare(own, states);
+                }
+            }
+        }
+    }
+
+    private boolean compare(final HostSlot own, final Map<String, HostState> states) {
         final long cluster = own.list().cluster();
         final List<HostList> lists = states.values().stream()
                 .map(HostState::list)
@@ -110,16 +121,11 @@ final class HostWatch implements AutoCloseable {
         final Optional<HostList> changed = lists.stream()
                 .filter(list -> list.order() > own.list().order())
                 .max(Comparator.comparingLong(HostList::order));
-        synchronized (host) {
-            if (!own.equals(host.slot())) {
-                return true;
-            }
-            if (changed.isPresent()) {
-                follower.follow(changed.get());
-                return host.slot().list().epoch() < changed.get().epoch() || cluster == 0;
-            }
-            return cluster == 0 && compareAsEmpty(own, lists, states.keySet().containsAll(ListFollower.othersOf(own)));
+        if (changed.isPresent()) {
+            follower.follow(changed.get());
+            return host.slot().list().epoch() < changed.get().epoch() || cluster == 0;
         }
+        return cluster == 0 && compareAsEmpty(own, lists, states.keySet().containsAll(ListFollower.othersOf(own)));
     }
 
     private List<String> hostsToAsk(final HostSlot own) {
