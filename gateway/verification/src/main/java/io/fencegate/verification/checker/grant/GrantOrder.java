@@ -42,10 +42,12 @@ public final class GrantOrder implements Checker {
         private final Map<Call, Asked> open = new LinkedHashMap<>();
         private Asked first;
         private Asked unanswered;
+
+        /** Whether the next token that is issued may be for a late copy of any of these calls. */
         private boolean isRepeatedLate;
 
         Asked earliest(final long forgottenAt) {
-            if (isRepeatedLate || first.call.index() < forgottenAt) {
+            if (first.call.index() < forgottenAt) {
                 return first;
             }
             final Iterator<Asked> opens = open.values().iterator();
@@ -131,6 +133,13 @@ public final class GrantOrder implements Checker {
         if (event.op() != 0 && asked != null && asked.call.called().resource().equals(event.resource())) {
             judged.add(event.token());
             judge(asked, event.token(), event);
+        }
+        final Asking calls = asking.get(keyOf(event));
+        if (calls != null && calls.isRepeatedLate) {
+            calls.isRepeatedLate = false;
+            if (judged.add(event.token())) {
+                judge(calls.first, event.token(), event);
+            }
         }
     }
 
