@@ -156,7 +156,7 @@ class HostChangesTest {
             host.awaitExit();
         }
         // The replacement of the third host has reached only the first.
-        final ControlClient client = new ControlClient(new SealKeyFile(Path.of(secret))::all);
+        final ControlClient client = controlClient();
         final HostList replaced = client.stateOf(list(0)).list().replacing(2, list(3), 1);
         client.call(list(0), Request.FOLLOW, Message.EMPTY.with(replaced));
 
@@ -164,13 +164,43 @@ class HostChangesTest {
         try (ServerSocket silent = new ServerSocket()) {
             silent.bind(new InetSocketAddress("127.0.0.1", port + 2 * PORTS_APART + CONTROL_PORT_OFFSET));
             final Spawned second = start(1, 0, 1, 2);
-            Await.slowlyUntil(() -> !client.statesOf(List.of(list(1))).isEmpty(), () -> "no control port");
-            client.call(list(1), Request.FOLLOW, Message.EMPTY.with(replaced));
+            showAtStart(client, 1, replaced);
             second.awaitErr("gateway member started");
         }
 
         call(1, "one\n", "write orders --ticket " + ticket);
         assertEquals("one\n", call(0, "", "read orders --all").out());
+    }
+
+    @Test
+    @Tag("full")
+    void aHostThatIsShownAResizeWhileItStartsKeepsWaitingForSilentHosts() throws Exception {
+        expect(0, "REQUESTED", "server create --members " + list(0) + " --dir " + dataOf(0));
+        final Spawned first = start(0, 0);
+        awaitReady(first);
+        final ControlClient client = controlClient();
+        final HostList resized = client.stateOf(list(0)).list().resized(1, List.of(list(0), list(1), list(2)));
+        first.close();
+
+        final Spawned restarted = start(0, 0);
+        showAtStart(client, 0, resized);
+        restarted.awaitErr("waiting until every other host runs");
+
+        // It compares with the others, which do not respond, after 2 s and then every second.
+        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+        while (System.nanoTime() < endNs) {
+            assertEquals(0, client.stateOf(list(0)).gatewayCluster(), restarted.err());
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
+    }
+
+    private ControlClient controlClient() {
+        return new ControlClient(new SealKeyFile(Path.of(secret))::all);
+    }
+
+    private void showAtStart(final ControlClient client, final int host, final HostList shown) {
+        Await.slowlyUntil(() -> !client.statesOf(List.of(list(host))).isEmpty(), () -> "no control port");
+        client.call(list(host), Request.FOLLOW, Message.EMPTY.with(shown));
     }
 
     private Spawned start(final int host, final int... members) throws IOException {

@@ -69,7 +69,7 @@ final class HostWatch implements AutoCloseable {
             sleep(2 * INTERVAL_NS);
         }
         if (!compare()) {
-            host.run();
+            follower.runIfCurrent();
         }
         thread.start();
     }
@@ -85,7 +85,10 @@ final class HostWatch implements AutoCloseable {
             LockSupport.parkNanos(INTERVAL_NS);
             try {
                 if (!isClosed && (!host.isReady() || host.retiredFor() != 0)) {
-                    compare();
+                    // A host that was told to wait for lack of a log may have got one at the same moment.
+                    if (!compare() && host.slot().list().cluster() != 0) {
+                        follower.runIfCurrent();
+                    }
                     finishAbandonedResize();
                 }
                 if (!isClosed && host.nodes().flatMap(HostNodes::sequencer).isPresent()) {

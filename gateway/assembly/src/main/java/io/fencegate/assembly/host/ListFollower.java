@@ -26,6 +26,7 @@ final class ListFollower {
     private final ResizeFiles resize;
     private final ControlClient client;
     private String reported = "";
+    private int epochShown;
     private volatile List<String> hostsToAsk = List.of();
     private volatile boolean isAwaitingResize;
 
@@ -51,10 +52,20 @@ final class ListFollower {
                 return;
             }
             hostsToAsk = list.members();
+            epochShown = Math.max(epochShown, list.epoch());
             if (hasLog && own.list().epoch() == list.epoch()) {
                 followReplacement(own, list);
             } else if (!tryFound(list)) {
                 joinOrLeave(own, list, hasLog);
+            }
+        }
+    }
+
+    /** Starts the host's servers, unless they run or it has been shown that their epoch has ended. */
+    void runIfCurrent() {
+        synchronized (host) {
+            if (host.slot().list().epoch() >= epochShown) {
+                host.run();
             }
         }
     }
