@@ -102,9 +102,7 @@ class HostChangesTest {
     @Test
     @Tag("full")
     void aFirstHostThatHasForgottenTheResizeNeverServesAlone() throws Exception {
-        expect(0, "REQUESTED", "server create --members " + list(0) + " --dir " + dataOf(0));
-        Spawned first = start(0, 0);
-        awaitReady(first);
+        Spawned first = createClusterOfOne();
         first.close();
         final Path snapshot = directory.resolve("snapshot");
         assertEquals(
@@ -175,9 +173,7 @@ class HostChangesTest {
     @Test
     @Tag("full")
     void aHostThatIsShownAResizeWhileItStartsKeepsWaitingForSilentHosts() throws Exception {
-        expect(0, "REQUESTED", "server create --members " + list(0) + " --dir " + dataOf(0));
-        final Spawned first = start(0, 0);
-        awaitReady(first);
+        final Spawned first = createClusterOfOne();
         final ControlClient client = controlClient();
         final HostList resized = client.stateOf(list(0)).list().resized(1, List.of(list(0), list(1), list(2)));
         first.close();
@@ -192,6 +188,13 @@ class HostChangesTest {
             assertEquals(0, client.stateOf(list(0)).gatewayCluster(), restarted.err());
             TimeUnit.MILLISECONDS.sleep(100);
         }
+    }
+
+    private Spawned createClusterOfOne() throws IOException {
+        expect(0, "REQUESTED", "server create --members " + list(0) + " --dir " + dataOf(0));
+        final Spawned host = start(0, 0);
+        awaitReady(host);
+        return host;
     }
 
     private ControlClient controlClient() {
