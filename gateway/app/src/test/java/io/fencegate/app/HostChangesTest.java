@@ -143,29 +143,38 @@ class HostChangesTest {
     @Test
     @Tag("full")
     void aHostThatIsShownAReplacementWhileItStartsServes() throws Exception {
-        expect(0, "REQUESTED", "server create --members " + list(0, 1, 2) + " --node 0 --dir " + dataOf(0));
-        final List<Spawned> hosts = List.of(start(0, 0, 1, 2), start(1, 0, 1, 2), start(2, 0, 1, 2));
-        for (final Spawned host : hosts) {
-            awaitReady(host);
-        }
+        final List<Spawned> hosts = createClusterOfThree();
         final String ticket = call(0, "", "acquire orders --ttl 1h").out().strip();
-        for (final Spawned host : hosts.subList(1, 3)) {
-            host.kill();
-            host.awaitExit();
-        }
-        // The replacement of the third host has reached only the first.
-        final ControlClient client = controlClient();
-        final HostList replaced = client.stateOf(list(0)).list().replacing(2, list(3), 1);
-        client.call(list(0), Request.FOLLOW, Message.EMPTY.with(replaced));
+        final HostList replaced = interruptReplacement(hosts);
 
         // The second host waits for this port's response, and is shown the new list meanwhile.
         try (ServerSocket silent = new ServerSocket()) {
             silent.bind(new InetSocketAddress("127.0.0.1", port + 2 * PORTS_APART + CONTROL_PORT_OFFSET));
             final Spawned second = start(1, 0, 1, 2);
-            showAtStart(client, 1, replaced);
+            showAtStart(controlClient(), 1, replaced);
             second.awaitErr("gateway member started");
         }
 
+        call(1, "one\n", "write orders --ticket " + ticket);
+        assertEquals("one\n", call(0, "", "read orders --all").out());
+    }
+
+    @Test
+    @Tag("full")
+    void aHostThatGetsItsLogAsItIsToldToWaitServes() throws Exception {
+        final List<Spawned> hosts = createClusterOfThree();
+        final String ticket = call(0, "", "acquire orders --ttl 1h").out().strip();
+        interruptReplacement(hosts);
+        final Path logs = Files.move(dataOf(1), directory.resolve("logs"));
+        final Spawned second = start(1, 0, 1, 2);
+        second.awaitErr("waiting until every other host runs");
+
+        // This stands in for servers that copy the logs between the decision to wait and their stop.
+        for (final String server : List.of("gateway", "sequencer")) {
+            Files.move(logs.resolve(server), dataOf(1).resolve(server));
+        }
+
+        second.awaitErr("gateway member started");
         call(1, "one\n", "write orders --ticket " + ticket);
         assertEquals("one\n", call(0, "", "read orders --all").out());
     }
@@ -195,6 +204,27 @@ class HostChangesTest {
         final Spawned host = start(0, 0);
         awaitReady(host);
         return host;
+    }
+
+    private List<Spawned> createClusterOfThree() throws IOException {
+        expect(0, "REQUESTED", "server create --members " + list(0, 1, 2) + " --node 0 --dir " + dataOf(0));
+        final List<Spawned> hosts = List.of(start(0, 0, 1, 2), start(1, 0, 1, 2), start(2, 0, 1, 2));
+        for (final Spawned host : hosts) {
+            awaitReady(host);
+        }
+        return hosts;
+    }
+
+    /** Kills all hosts but the first, and gives that one the list in which the third is replaced. Returns the list. */
+    private HostList interruptReplacement(final List<Spawned> hosts) throws IOException, InterruptedException {
+        for (final Spawned host : hosts.subList(1, 3)) {
+            host.kill();
+            host.awaitExit();
+        }
+        final ControlClient client = controlClient();
+        final HostList replaced = client.stateOf(list(0)).list().replacing(2, list(3), 1);
+        client.call(list(0), Request.FOLLOW, Message.EMPTY.with(replaced));
+        return replaced;
     }
 
     private ControlClient controlClient() {
