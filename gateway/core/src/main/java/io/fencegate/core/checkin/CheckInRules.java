@@ -32,7 +32,7 @@ public final class CheckInRules {
         this.standing = standing;
         this.fenceHighest = fenceHighest;
         known = standing.known();
-        own = entryOf(server, state, known);
+        own = isFirstToNameFloor() ? withFloor(server.journal(), server.storedFloor()) : entryOf(server, state, known);
         earlier = state.refusalAt(own.floor());
         confirmed = state.isOf(own) ? state.confirmed() : Stamp.NONE;
         pending = state.isOf(own) ? state.pending() : Stamp.NONE;
@@ -68,6 +68,10 @@ public final class CheckInRules {
         if (known != null && known.journalId() == journal.journalId() && known.floor() <= server.storedFloor()) {
             floor = Math.max(floor, known.floor());
         }
+        return withFloor(journal, floor);
+    }
+
+    private static JournalEntry withFloor(final JournalEntry journal, final long floor) {
         return new JournalEntry(journal.partition(), journal.journalId(), floor, journal.members(), journal.location());
     }
 
@@ -87,6 +91,20 @@ public final class CheckInRules {
                 && state.journalId() != own.journalId()
                 && state.intent() != Intent.REPLACE
                 && state.refusal() == null;
+    }
+
+    /**
+     * A member with a new copy may be the first to report to a rebuilt sequencer. With too low a floor, the other members
+     * would look like successors, and the directories of a replaced cluster like members.
+     */
+    private boolean isFirstToNameFloor() {
+        final JournalEntry journal = server.journal();
+        return server.role() == Server.Role.MEMBER
+                && state.journalId() != journal.journalId()
+                && state.refusal() == null
+                && server.storedFloor() > journal.floor()
+                && (known == null || known.journalId() == journal.journalId() && journal.isSameCluster(known))
+                && !standing.progress().hasReports();
     }
 
     private Decision decide() {

@@ -193,6 +193,36 @@ class CheckInRulesTest {
                 CheckInRules.decide(member, marked, look(member), () -> 0));
     }
 
+    /** The member's journal has ID 1 and enforces floor 10, but does not say that an operator gave it. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        // name,          registry's floor and cluster, has a report, state's ID, floor claimed, replaces
+        "a rebuilt sequencer,             ,   , false, 0, 10, false",
+        "init has registered a copy,     0, 77, false, 0, 10, true",
+        "other members are registered,   5, 78, false, 0,  5, false",
+        "another member has reported,    5, 77, true,  0,  5, false",
+        "it remembers its last check-in,  ,   , false, 1,  5, false",
+    })
+    void theFirstMemberToReportNamesTheFloorThatItEnforces(final ArgumentsAccessor row) {
+        final JournalEntry copy = new JournalEntry(Partition.WHOLE, 1, 0, 77, "members");
+        rebuild();
+        if (row.get(1) != null) {
+            final JournalEntry known = new JournalEntry(Partition.WHOLE, 1, row.getLong(1), row.getLong(2), "members");
+            registry.change(new JournalChange(RegistryAction.ADOPT, known), true);
+            if (row.getBoolean(3)) {
+                report(known, 0, 1);
+            }
+        }
+        final Server member = new Server(Server.Role.MEMBER, 1, copy, 10, 1, false);
+        final CheckInState state = state(journal(row.getLong(4), 5, ""), 0, 0).with(Intent.RESEED);
+
+        final Decision.Accepted accepted =
+                assertInstanceOf(Decision.Accepted.class, CheckInRules.decide(member, state, look(member), () -> 0));
+
+        assertEquals(row.getLong(5), accepted.journal().floor());
+        assertEquals(row.getBoolean(6), accepted.replaces());
+    }
+
     @Test
     void aClusterMayChooseAnotherJournalOnlyUntilOneHasReported() {
         final JournalEntry first = new JournalEntry(Partition.WHOLE, 1, 0, 77, "members");

@@ -94,11 +94,8 @@ final class MemberRollbackDeployment implements Deployment {
         }
     }
 
-    /** Until another member has reported, only the imported journal and the sequencer know a new cluster's floor. */
     private void wipe(final MemberSite site) {
-        if (isUndisturbed()
-                && cluster.mayLose(site.member())
-                && sites.stream().anyMatch(other -> other != site && other.hasReported())) {
+        if (isUndisturbed() && cluster.mayLose(site.member())) {
             record(FaultKind.MEMBER_WIPED, site);
             site.stop();
             site.wipe();
