@@ -88,11 +88,16 @@ class JournalFollowTest {
         final Thread line = startWriter();
         awaitRecords();
         final MutableLong positionLast = new MutableLong();
-        try (JournalReader reader = JournalReader.open(directory)) {
+        final MutableLong skippedNs = new MutableLong();
+        try (JournalReader reader = Replay.of(directory).open(() -> System.nanoTime() + skippedNs.get())) {
             boolean isOver;
             int polled;
             do {
                 isOver = !line.isAlive();
+                if (isOver) {
+                    // A reader looks for new files only at intervals, and the last poll must look.
+                    skippedNs.addAndGet(TimeUnit.MINUTES.toNanos(1));
+                }
                 polled = reader.poll(
                         record -> {
                             assertEquals(positionLast.get() + 1, record.position());
