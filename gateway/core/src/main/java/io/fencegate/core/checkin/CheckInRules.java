@@ -32,7 +32,7 @@ public final class CheckInRules {
         this.standing = standing;
         this.fenceHighest = fenceHighest;
         known = standing.known();
-        own = isFirstToNameFloor() ? withFloor(server.journal(), server.storedFloor()) : entryOf(server, state, known);
+        own = ownEntry();
         earlier = state.refusalAt(own.floor());
         confirmed = state.isOf(own) ? state.confirmed() : Stamp.NONE;
         pending = state.isOf(own) ? state.pending() : Stamp.NONE;
@@ -93,6 +93,13 @@ public final class CheckInRules {
                 && state.refusal() == null;
     }
 
+    private JournalEntry ownEntry() {
+        if (isFirstToNameFloor()) {
+            return withFloor(server.journal(), server.storedFloor());
+        }
+        return entryOf(server, hasLostFirstReport() ? CheckInState.initial(server.member()) : state, known);
+    }
+
     /**
      * A member with a new copy may be the first to report to a rebuilt sequencer. With too low a floor, the other members
      * would look like successors, and the directories of a replaced cluster like members.
@@ -105,6 +112,20 @@ public final class CheckInRules {
                 && server.storedFloor() > journal.floor()
                 && (known == null || known.journalId() == journal.journalId() && journal.isSameCluster(known))
                 && !standing.progress().hasReports();
+    }
+
+    /**
+     * A member stores the floor that it names before the sequencer has it. If a peer's report arrives first, the member
+     * continues as if it had started after that. Otherwise it would look like its own cluster's successor.
+     */
+    private boolean hasLostFirstReport() {
+        return server.role() == Server.Role.MEMBER
+                && state.confirmed().isNone()
+                && state.refusal() == null
+                && known != null
+                && known.journalId() == server.journal().journalId()
+                && server.journal().isSameCluster(known)
+                && standing.progress().hasReports();
     }
 
     private Decision decide() {

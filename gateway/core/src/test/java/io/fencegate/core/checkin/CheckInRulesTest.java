@@ -223,6 +223,32 @@ class CheckInRulesTest {
         assertEquals(row.getBoolean(6), accepted.replaces());
     }
 
+    /** The member lags, enforces floor 10 and has stored that floor. Power loss may have raised it from the given 5. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        // name,              registry's cluster, has a report, confirmed, floor given, result
+        "another member reported first,       77, true,  0,  0, accepted if silent",
+        "nobody has reported,                 77, false, 0,  0, replaces",
+        "a sequencer has confirmed the floor, 77, true,  1,  0, FLOOR_TOO_LOW",
+        "an operator gave the floor,          77, true,  0, 10, FLOOR_TOO_LOW",
+        "other members have reported,         78, true,  0,  0, FLOOR_TOO_LOW",
+    })
+    void aMemberThatLosesTheFirstReportTakesTheRegisteredFloor(final ArgumentsAccessor row) {
+        final JournalEntry known = new JournalEntry(Partition.WHOLE, 1, 5, row.getLong(1), "members");
+        rebuild();
+        registry.change(new JournalChange(RegistryAction.ADOPT, known), true);
+        if (row.getBoolean(2)) {
+            report(known, 0, 1);
+        }
+        final JournalEntry copy = new JournalEntry(Partition.WHOLE, 1, row.getLong(4), 77, "members");
+        final Server member = new Server(Server.Role.MEMBER, 1, copy, 10, 1, false);
+        final long confirmed = row.getLong(3);
+        final CheckInState state =
+                new CheckInState(1, 10, 1, stamp(confirmed), stamp(confirmed + 1), 0, Intent.NONE, null);
+
+        assertEquals(row.getString(5), decide(member, state, FENCE - 1));
+    }
+
     @Test
     void aClusterMayChooseAnotherJournalOnlyUntilOneHasReported() {
         final JournalEntry first = new JournalEntry(Partition.WHOLE, 1, 0, 77, "members");
