@@ -9,6 +9,7 @@ import io.fencegate.core.grant.Partition;
 import io.fencegate.replica.MemberConfig;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.agrona.IoUtil;
@@ -37,6 +39,7 @@ class RecoveryAdviceTest {
     private static final String PATIENTLY = " --check-wait 5m";
     private static final Pattern COMMAND =
             Pattern.compile(": fencegate ((?:init|up) .*?)(?: exit=\\d *)?$", Pattern.MULTILINE);
+    private static final Pattern FLOOR = Pattern.compile(" floor=(\\S+)");
 
     @RegisterExtension
     private final SpawnedServers servers = new SpawnedServers();
@@ -162,6 +165,43 @@ class RecoveryAdviceTest {
 
     @Test
     @Tag("full")
+    void aFounderReturnsAfterNewMembersHaveReportedToARebuiltSequencer() throws Exception {
+        final Spawned lost = startSequencer();
+        configureMembers();
+        final List<Spawned> replaced = startMembers();
+        final String old = acquireAndWrite("s");
+        stopAll(replaced);
+        run(0, "m2", "init --node 2 --replace" + PATIENTLY);
+        for (int node = 0; node < 2; node++) {
+            follow(run(1, "m" + node, "init --node " + node + PATIENTLY).err(), "");
+            run(0, "m" + node, "init --node " + node + PATIENTLY);
+        }
+        final String floor = awaitRegisteredFloor();
+        stop(lost);
+        IoUtil.delete(root.resolve("s").toFile(), false);
+
+        // Members 0 and 1 copy the journal without a sequencer, so only the founder knows that its floor was given.
+        final List<Spawned> members = new ArrayList<>();
+        for (int node = 0; node < 3; node++) {
+            members.add(start("m" + node, "gateway --check-wait 200ms --node " + node));
+        }
+        for (final Spawned member : members) {
+            ready(member);
+        }
+        stop(members.remove(2));
+        ready(start("s", "sequencer --node 0"));
+        final String reported = awaitRegisteredFloor();
+        fence("s", old);
+        stopAll(members);
+
+        startMembers();
+        assertEquals(floor, reported);
+        assertStale("s", old);
+        acquireAndWrite("s");
+    }
+
+    @Test
+    @Tag("full")
     void upRefusesAPartitionThatWasRolledBackAndReplacesOnlyThat() throws Exception {
         final String options = " --nodes 1 --partitions 2";
         final String partition = "d/partition" + Partition.indexOf("orders", 2);
@@ -270,6 +310,13 @@ class RecoveryAdviceTest {
     private Spawned startMember(final int node) throws IOException {
         run(0, "m" + node, "init --node " + node + PATIENTLY);
         return start("m" + node, "gateway --node " + node + PATIENTLY);
+    }
+
+    private String awaitRegisteredFloor() {
+        final Supplier<String> journals =
+                () -> run(0, "s", "sequencer journals").out();
+        Await.slowlyUntil(() -> FLOOR.matcher(journals.get()).find(), journals);
+        return FLOOR.matcher(journals.get()).results().findFirst().orElseThrow().group(1);
     }
 
     /** Returns the ticket, whose lease is released. */
