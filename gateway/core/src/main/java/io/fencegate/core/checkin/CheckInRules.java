@@ -32,7 +32,7 @@ public final class CheckInRules {
         this.standing = standing;
         this.fenceHighest = fenceHighest;
         known = standing.known();
-        own = ownEntry();
+        own = isFirstToNameFloor() ? withFloor(server.journal(), server.storedFloor()) : entryOf(server, state, known);
         earlier = state.refusalAt(own.floor());
         confirmed = state.isOf(own) ? state.confirmed() : Stamp.NONE;
         pending = state.isOf(own) ? state.pending() : Stamp.NONE;
@@ -71,6 +71,23 @@ public final class CheckInRules {
         return withFloor(journal, floor);
     }
 
+    /**
+     * Returns whether a member has stored a floor that no sequencer has confirmed, and its cluster has since reported a
+     * lower one. With that floor, it would look like its own cluster's successor.
+     */
+    static boolean hasLostFirstReport(final Server server, final CheckInState state, final Standing standing) {
+        final JournalEntry known = standing.known();
+        return known != null
+                && standing.progress().hasReports()
+                && state.confirmed().isNone()
+                && state.refusal() == null
+                && known.journalId() == server.journal().journalId()
+                && known.floor() < state.floor()
+                && server.journal().isSameCluster(known)
+                && entryOf(server, state.withoutJournal(), known).floor()
+                        < entryOf(server, state, known).floor();
+    }
+
     private static JournalEntry withFloor(final JournalEntry journal, final long floor) {
         return new JournalEntry(journal.partition(), journal.journalId(), floor, journal.members(), journal.location());
     }
@@ -93,13 +110,6 @@ public final class CheckInRules {
                 && state.refusal() == null;
     }
 
-    private JournalEntry ownEntry() {
-        if (isFirstToNameFloor()) {
-            return withFloor(server.journal(), server.storedFloor());
-        }
-        return entryOf(server, hasLostFirstReport() ? CheckInState.initial(server.member()) : state, known);
-    }
-
     /**
      * A member with a new copy may be the first to report to a rebuilt sequencer. With too low a floor, the other members
      * would look like successors, and the directories of a replaced cluster like members.
@@ -112,20 +122,6 @@ public final class CheckInRules {
                 && server.storedFloor() > journal.floor()
                 && (known == null || known.journalId() == journal.journalId() && journal.isSameCluster(known))
                 && !standing.progress().hasReports();
-    }
-
-    /**
-     * A member stores the floor that it names before the sequencer has it. If a peer's report arrives first, the member
-     * continues as if it had started after that. Otherwise it would look like its own cluster's successor.
-     */
-    private boolean hasLostFirstReport() {
-        return server.role() == Server.Role.MEMBER
-                && state.confirmed().isNone()
-                && state.refusal() == null
-                && known != null
-                && known.journalId() == server.journal().journalId()
-                && server.journal().isSameCluster(known)
-                && standing.progress().hasReports();
     }
 
     private Decision decide() {

@@ -195,6 +195,11 @@ public final class CheckInSession {
     }
 
     private void decide(final long nowMs) {
+        if (CheckInRules.hasLostFirstReport(server, state, standing)) {
+            // It continues as a member that has never checked in.
+            state = state.withoutJournal();
+            journal = CheckInRules.entryOf(server, state, null);
+        }
         final Decision decision = CheckInRules.decide(server, state, standing, directory::fenceHighest);
         if (decision instanceof Decision.Refused refused) {
             refuse(refused.refusal());

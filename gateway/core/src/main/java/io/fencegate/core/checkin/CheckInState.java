@@ -65,6 +65,10 @@ public record CheckInState(
         return new CheckInState(journalId, floor, member, newConfirmed, newPending, tokenKnown, intent, refusal);
     }
 
+    CheckInState withoutJournal() {
+        return new CheckInState(0, 0, member, Stamp.NONE, Stamp.NONE, tokenKnown, intent, refusal);
+    }
+
     CheckInState knowing(final long token) {
         return new CheckInState(
                 journalId, floor, member, confirmed, pending, Math.max(tokenKnown, token), intent, refusal);

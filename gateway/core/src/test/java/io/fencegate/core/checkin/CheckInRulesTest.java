@@ -223,30 +223,30 @@ class CheckInRulesTest {
         assertEquals(row.getBoolean(6), accepted.replaces());
     }
 
-    /** The member lags, enforces floor 10 and has stored that floor. Power loss may have raised it from the given 5. */
+    /** The member enforces floor 10, and has stored it. Power loss may have raised it from a given floor of 5. */
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        // name,              registry's cluster, has a report, confirmed, floor given, result
-        "another member reported first,       77, true,  0,  0, accepted if silent",
-        "nobody has reported,                 77, false, 0,  0, replaces",
-        "a sequencer has confirmed the floor, 77, true,  1,  0, FLOOR_TOO_LOW",
-        "an operator gave the floor,          77, true,  0, 10, FLOOR_TOO_LOW",
-        "other members have reported,         78, true,  0,  0, FLOOR_TOO_LOW",
+        // name,     registry's floor and cluster, has a report, confirmed, floor given, result
+        "another member reported first,        5, 77, true,  0,  0, true",
+        "it reported the same floor,          10, 77, true,  0,  0, false",
+        "it reported a higher floor,          20, 77, true,  0,  0, false",
+        "nobody has reported,                  5, 77, false, 0,  0, false",
+        "other members have reported,          5, 78, true,  0,  0, false",
+        "a sequencer has confirmed the floor,  5, 77, true,  1,  0, false",
+        "an operator gave the floor,           5, 77, true,  0, 10, false",
     })
-    void aMemberThatLosesTheFirstReportTakesTheRegisteredFloor(final ArgumentsAccessor row) {
-        final JournalEntry known = new JournalEntry(Partition.WHOLE, 1, 5, row.getLong(1), "members");
+    void onlyAnUnconfirmedFloorYieldsToAPeersReport(final ArgumentsAccessor row) {
+        final JournalEntry known = new JournalEntry(Partition.WHOLE, 1, row.getLong(1), row.getLong(2), "members");
         rebuild();
         registry.change(new JournalChange(RegistryAction.ADOPT, known), true);
-        if (row.getBoolean(2)) {
+        if (row.getBoolean(3)) {
             report(known, 0, 1);
         }
-        final JournalEntry copy = new JournalEntry(Partition.WHOLE, 1, row.getLong(4), 77, "members");
+        final JournalEntry copy = new JournalEntry(Partition.WHOLE, 1, row.getLong(5), 77, "members");
         final Server member = new Server(Server.Role.MEMBER, 1, copy, 10, 1, false);
-        final long confirmed = row.getLong(3);
-        final CheckInState state =
-                new CheckInState(1, 10, 1, stamp(confirmed), stamp(confirmed + 1), 0, Intent.NONE, null);
+        final CheckInState state = state(journal(1, 10, ""), row.getLong(4), 2);
 
-        assertEquals(row.getString(5), decide(member, state, FENCE - 1));
+        assertEquals(row.getBoolean(6), CheckInRules.hasLostFirstReport(member, state, look(member)));
     }
 
     @Test

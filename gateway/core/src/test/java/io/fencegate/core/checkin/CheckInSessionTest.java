@@ -13,6 +13,7 @@ import io.fencegate.core.lease.order.TokenSequence;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.JournalRegistry;
+import io.fencegate.core.registry.Stamp;
 import io.fencegate.core.registry.Standing;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,14 @@ class CheckInSessionTest {
         Host start() {
             session = new CheckInSession(
                     new Server(Server.Role.SINGLE, 0, journal(), floor, place, false), stored, this, () -> ++nonces);
+            return this;
+        }
+
+        /** Its journal enforces floor 10, which power loss has raised from the given one. */
+        Host startMember(final int member) {
+            final JournalEntry copy = new JournalEntry(Partition.WHOLE, 7, floor, 77, "members");
+            session = new CheckInSession(
+                    new Server(Server.Role.MEMBER, member, copy, 10, place, false), stored, this, () -> ++nonces);
             return this;
         }
 
@@ -369,6 +378,52 @@ class CheckInSessionTest {
         assertEquals(Phase.ACCEPTED, gateway.start().exchange());
 
         assertNull(gateway.stored.refusal());
+    }
+
+    @ParameterizedTest(name = "it restarts: {0}")
+    @ValueSource(booleans = {false, true})
+    void aLaggingMemberThatLosesTheFirstReportTakesTheRegisteredFloor(final boolean restarts) {
+        final Host member = overtakenMember(50);
+        if (restarts) {
+            member.startMember(1);
+        }
+
+        assertEquals(Phase.REPORTING, member.settle());
+
+        assertEquals(5, registry.entries().get(0).floor());
+        assertEquals(5, member.stored.floor());
+    }
+
+    @Test
+    void aSnapshotOfThatMemberStaysRefusedUntilItReseeds() {
+        final Host member = overtakenMember(0);
+        final Host snapshot = member.copyTo(2);
+        assertEquals(Phase.REPORTING, member.settle());
+
+        assertEquals(Phase.REFUSED, snapshot.startMember(1).settle());
+        assertEquals(Objection.ROLLED_BACK, snapshot.objection());
+        assertEquals(Objection.ROLLED_BACK, snapshot.startMember(1).objection());
+        assertEquals(Phase.REFUSED, snapshot.settle());
+
+        snapshot.stored = snapshot.stored.with(Intent.RESEED);
+        assertEquals(Phase.REPORTING, snapshot.startMember(1).settle());
+    }
+
+    /** Returns a member that has stored floor 10 for a rebuilt sequencer, where a peer has then reported floor 5. */
+    private Host overtakenMember(final long peersFence) {
+        rebuildSequencer();
+        final Host member = new Host(2);
+        member.stored = CheckInState.initial(1);
+        member.startMember(1).exchange();
+        member.request();
+        assertEquals(10, member.stored.floor());
+
+        final Host peer = new Host(3);
+        peer.floor = 5;
+        peer.fence = peersFence;
+        peer.stored = new CheckInState(7, 5, 0, new Stamp(1, 1), Stamp.NONE, 0, Intent.NONE, null);
+        assertEquals(Phase.REPORTING, peer.startMember(0).settle());
+        return member;
     }
 
     private Phase afterCheckInOfOriginal(final Host copy) {
