@@ -45,10 +45,16 @@ public record CheckInState(
         return new CheckInState(journalId, floor, member, confirmed, pending, tokenKnown, intent, other);
     }
 
-    /** Returns a copy with what another state has learned from a refusal, or from its end. The stamps stay. */
+    /**
+     * Returns a copy with what another state has learned from a refusal, or from its end. The stamps stay, unless the
+     * other state has dropped their unconfirmed floor, which would lift the refusal.
+     */
     public CheckInState withRefusalOf(final CheckInState other) {
         final Intent kept = other.refusal != null && intent == Intent.INTACT ? Intent.NONE : intent;
-        return refused(other.refusal).knowing(other.tokenKnown).with(kept);
+        final boolean dropsFloor =
+                other.refusal != null && other.refusalAt(floor) == null && other.journalId == 0 && confirmed.isNone();
+        final CheckInState base = dropsFloor ? withoutJournal() : this;
+        return base.refused(other.refusal).knowing(other.tokenKnown).with(kept);
     }
 
     /** Returns the refusal that applies to a journal with an operator's floor, or null. */

@@ -409,6 +409,20 @@ class CheckInSessionTest {
         assertEquals(Phase.REPORTING, snapshot.startMember(1).settle());
     }
 
+    @Test
+    void aCheckThatStoresOnlyTheRefusalKeepsThatSnapshotRefused() {
+        final Host member = overtakenMember(0);
+        final Host snapshot = member.copyTo(2);
+        final CheckInState unconfirmed = snapshot.stored;
+        member.settle();
+        assertEquals(Phase.REFUSED, snapshot.startMember(1).settle());
+
+        snapshot.stored = unconfirmed.withRefusalOf(snapshot.stored);
+
+        assertEquals(Phase.REFUSED, snapshot.startMember(1).settle());
+        assertEquals(Objection.ROLLED_BACK, snapshot.objection());
+    }
+
     /** Returns a member that has stored floor 10 for a rebuilt sequencer, where a peer has then reported floor 5. */
     private Host overtakenMember(final long peersFence) {
         rebuildSequencer();
