@@ -12,6 +12,7 @@ import io.fencegate.client.log.LogState;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.TestPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -51,11 +52,8 @@ class SystemTest {
     @BeforeAll
     static void startTheSystem() throws IOException {
         system = directory.resolve("a system");
-        try (DatagramSocket requests = new DatagramSocket(0);
-                DatagramSocket answers = new DatagramSocket(0)) {
-            udpRequests = "localhost:" + requests.getLocalPort();
-            udpAnswers = "localhost:" + answers.getLocalPort();
-        }
+        udpRequests = "localhost:" + TestPorts.free();
+        udpAnswers = "localhost:" + TestPorts.free();
         up = Spawned.start(
                 directory,
                 "up",

@@ -19,11 +19,8 @@ import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
+import io.fencegate.testsupport.TestPorts;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -69,7 +67,7 @@ final class ScriptedSequencer implements ClusteredService, AutoCloseable {
     }
 
     ScriptedSequencer(final Path directory) {
-        this(directory, freePorts(5));
+        this(directory, Stream.generate(TestPorts::free).limit(5).toList());
     }
 
     /** One that takes the place of another, at its ports. */
@@ -116,20 +114,6 @@ final class ScriptedSequencer implements ClusteredService, AutoCloseable {
 
     private static BackoffIdleStrategy idle() {
         return new BackoffIdleStrategy(10, 10, 1_000, TimeUnit.MILLISECONDS.toNanos(1));
-    }
-
-    private static List<Integer> freePorts(final int count) {
-        final List<DatagramSocket> sockets = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                sockets.add(new DatagramSocket(0));
-            }
-            return sockets.stream().map(DatagramSocket::getLocalPort).toList();
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        } finally {
-            CloseHelper.closeAll(sockets);
-        }
     }
 
     List<Integer> ports() {

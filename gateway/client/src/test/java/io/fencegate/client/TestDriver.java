@@ -2,8 +2,7 @@ package io.fencegate.client;
 
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import java.io.IOException;
-import java.net.DatagramSocket;
+import io.fencegate.testsupport.TestPorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -29,11 +28,8 @@ final class TestDriver {
     }
 
     /** Two endpoints that nobody uses. */
-    static List<String> freeEndpoints() throws IOException {
-        try (DatagramSocket one = new DatagramSocket(0);
-                DatagramSocket other = new DatagramSocket(0)) {
-            return List.of("localhost:" + one.getLocalPort(), "localhost:" + other.getLocalPort());
-        }
+    static List<String> freeEndpoints() {
+        return List.of("localhost:" + TestPorts.free(), "localhost:" + TestPorts.free());
     }
 
     /** Settings for calls that shall succeed, however slow the machine is. */

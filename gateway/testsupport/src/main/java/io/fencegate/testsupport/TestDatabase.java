@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -29,7 +27,7 @@ import org.agrona.IoUtil;
  */
 public final class TestDatabase implements AutoCloseable {
     private final Path directory = Files.createTempDirectory(Path.of("/tmp"), "fencegate-sql-");
-    private final int port = freePort();
+    private final int port = TestPorts.free();
     private final Kind kind;
 
     private Process server;
@@ -77,7 +75,7 @@ public final class TestDatabase implements AutoCloseable {
     public String startPooler() throws IOException {
         final Path program = Path.of("/usr/sbin/pgbouncer");
         assumeTrue(Files.isExecutable(program), "PgBouncer is not installed");
-        final int poolerPort = freePort();
+        final int poolerPort = TestPorts.free();
         final Path settings = Files.writeString(directory.resolve("pooler.ini"), """
                 [databases]
                 app = host=127.0.0.1 port=%s user=app
@@ -263,12 +261,6 @@ public final class TestDatabase implements AutoCloseable {
                     .filter(Files::isExecutable)
                     .findFirst()
                     .orElse(versions.resolve("missing"));
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 

@@ -4,12 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.sequencer.FreePorts;
 import io.fencegate.testsupport.Shell;
 import java.io.IOException;
-import java.net.DatagramSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -74,33 +73,12 @@ class WalkThroughIT {
 
     /** The sample's own ports may be in use on this machine: each gets another number, the distances stay. */
     private static void useFreePorts(final Path file) throws IOException {
-        final int base = freePorts();
+        final int base = FreePorts.inARow("localhost", PORTS);
         String text = Files.readString(file);
         for (int i = PORTS - 1; i >= 0; i--) {
             text = text.replace(":" + (PORT_BASE + i), ":" + (base + i));
         }
         Files.writeString(file, text);
-    }
-
-    private static int freePorts() throws IOException {
-        for (int attempt = 0; attempt < 100; attempt++) {
-            final List<DatagramSocket> sockets = new ArrayList<>();
-            try {
-                sockets.add(new DatagramSocket(0));
-                final int base = sockets.get(0).getLocalPort();
-                for (int i = 1; i < PORTS && base + i <= 65_535; i++) {
-                    sockets.add(new DatagramSocket(base + i));
-                }
-                if (sockets.size() == PORTS) {
-                    return base;
-                }
-            } catch (final IOException inUse) {
-                continue;
-            } finally {
-                sockets.forEach(DatagramSocket::close);
-            }
-        }
-        throw new AssertionError("no free ports in a row: ports=" + PORTS);
     }
 
     private static void assertNothingStays(final Path home) throws IOException {

@@ -17,11 +17,10 @@ import io.fencegate.contract.LockServiceContract;
 import io.fencegate.contract.PausedHolder;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
+import io.fencegate.testsupport.TestPorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
@@ -72,12 +71,8 @@ class EtcdLocksTest extends LockServiceContract {
         final boolean isInstalled = Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
                 .anyMatch(entry -> Files.isExecutable(Path.of(entry, "etcd")));
         assumeTrue(isInstalled, "etcd is not installed");
-        final String peers;
-        try (ServerSocket one = freePort();
-                ServerSocket other = freePort()) {
-            address = "http://127.0.0.1:" + one.getLocalPort();
-            peers = "http://127.0.0.1:" + other.getLocalPort();
-        }
+        address = "http://127.0.0.1:" + TestPorts.free();
+        final String peers = "http://127.0.0.1:" + TestPorts.free();
         final Path data = Files.createTempDirectory(directory, "etcd");
         command = new ProcessBuilder(
                         "etcd",
@@ -308,10 +303,6 @@ class EtcdLocksTest extends LockServiceContract {
                     .findFirst()
                     .orElseThrow();
         }
-    }
-
-    private static ServerSocket freePort() throws IOException {
-        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 
     private static ByteSequence bytes(final String text) {

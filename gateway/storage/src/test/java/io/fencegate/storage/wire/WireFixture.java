@@ -18,9 +18,8 @@ import io.fencegate.storage.Threading;
 import io.fencegate.storage.admission.Endpoints;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.testsupport.TestPorts;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -84,12 +83,8 @@ public final class WireFixture implements AutoCloseable {
                 .aeronDirectoryName(aeronDirectory)
                 .driverTimeoutMs(DRIVER_TIMEOUT_MS)
                 .idleSleepDurationNs(1_000_000));
-        // Both at once: a port that was given back may be given again.
-        try (DatagramSocket requests = new DatagramSocket(0, InetAddress.getLoopbackAddress());
-                DatagramSocket answers = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            udpRequests = "127.0.0.1:" + requests.getLocalPort();
-            udpAnswers = "127.0.0.1:" + answers.getLocalPort();
-        }
+        udpRequests = "127.0.0.1:" + TestPorts.free();
+        udpAnswers = "127.0.0.1:" + TestPorts.free();
     }
 
     private static MediaDriver driver(final Path directory, final ThreadingMode threads) {

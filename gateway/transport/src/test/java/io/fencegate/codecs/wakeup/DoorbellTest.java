@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeSignal;
 import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -104,8 +105,8 @@ class DoorbellTest {
     @Test
     void aRemovedSocketFreesItsPortAtOnce() throws IOException {
         try (Doorbell doorbell = new Doorbell()) {
-            final DatagramChannel socket = bound(0);
-            final int port = socket.socket().getLocalPort();
+            final int port = TestPorts.free();
+            final DatagramChannel socket = bound(port);
             doorbell.addSocket(socket);
             doorbell.removeSocket(socket);
             assertFalse(socket.isRegistered());

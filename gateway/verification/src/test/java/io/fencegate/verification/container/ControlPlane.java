@@ -1,9 +1,8 @@
 package io.fencegate.verification.container;
 
 import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.TestPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -36,7 +35,7 @@ final class ControlPlane implements AutoCloseable {
         programs.push(helm.start("etcd --data-dir etcd --listen-client-urls unix://etcd:1 --advertise-client-urls"
                 + " unix://etcd:1 --listen-peer-urls unix://peer:1 --initial-advertise-peer-urls unix://peer:1"
                 + " --initial-cluster default=unix://peer:1"));
-        port = freePort();
+        port = TestPorts.free();
         Files.writeString(helm.directory().resolve("kubeconfig"), KUBECONFIG.formatted(port, token));
         final Program server = helm.start("kube-apiserver --etcd-servers unix://etcd:1 --cert-dir ."
                 + " --bind-address 127.0.0.1 --advertise-address 127.0.0.1 --secure-port " + port
@@ -72,11 +71,5 @@ final class ControlPlane implements AutoCloseable {
     @Override
     public void close() {
         programs.forEach(Program::close);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

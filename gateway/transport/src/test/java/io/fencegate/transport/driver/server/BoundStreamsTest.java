@@ -15,6 +15,7 @@ import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.TestPorts;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -42,7 +43,7 @@ class BoundStreamsTest {
                 Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
             final Subscription server = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", 1);
             final String endpoint = Await.value(server::resolvedEndpoint, server::toString);
-            final int controlPort = freePort();
+            final int controlPort = TestPorts.free();
             final String control = "aeron:udp?control-mode=response|control=127.0.0.1:" + controlPort;
             final Subscription client = aeron.addSubscription(control, 2);
             final Publication requests = aeron.addExclusivePublication(
@@ -116,11 +117,5 @@ class BoundStreamsTest {
 
     private static int poll(final Subscription stream) {
         return stream.poll((buffer, offset, length, header) -> {}, 1);
-    }
-
-    private static int freePort() throws IOException {
-        try (DatagramSocket free = new DatagramSocket(0, LOOPBACK)) {
-            return free.getLocalPort();
-        }
     }
 }

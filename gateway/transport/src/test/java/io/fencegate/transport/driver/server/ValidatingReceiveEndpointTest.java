@@ -14,6 +14,7 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.TestPorts;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -45,9 +46,7 @@ class ValidatingReceiveEndpointTest {
 
     @BeforeEach
     void start() throws IOException {
-        try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = TestPorts.free();
         driver = MediaDriver.launch(ValidatingReceiveEndpoint.install(new MediaDriver.Context())
                 .aeronDirectoryName(directory.resolve("aeron").toString())
                 .threadingMode(ThreadingMode.SHARED)
