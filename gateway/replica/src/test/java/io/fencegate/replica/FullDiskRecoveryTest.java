@@ -26,6 +26,7 @@ import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,6 +47,9 @@ class FullDiskRecoveryTest {
 
     /** By default Aeron records nothing on a disk as small as these. */
     private static final String AERON_FREE_LENGTH_MIN = Archive.Configuration.LOW_STORAGE_SPACE_THRESHOLD_PROP_NAME;
+
+    /** If other files have left the disk just short of full, a trim waits a minute for its checkpoint. */
+    private static final Duration FREEING_TIMEOUT = Duration.ofSeconds(90);
 
     private static final List<byte[]> BATCH = Collections.nCopies(4, new byte[60_000]);
 
@@ -142,7 +146,8 @@ class FullDiskRecoveryTest {
     }
 
     private void awaitSpace(final Runnable append) {
-        Await.until(
+        Await.slowlyUntil(
+                FREEING_TIMEOUT,
                 () -> freeLength() > RESERVE + 8 * MEBIBYTE && isAccepted(append),
                 () -> "waiting for space: free=" + freeLength());
     }
