@@ -14,13 +14,20 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * Holds leases throughout a run, and fails it if one gets another token. It renews them once a second, or without a pause
- * to make the sequencer's log grow. Thread-safe.
+ * Holds leases throughout a run, and fails it if one gets another token. It renews them once a second, or twenty times
+ * a second to make the sequencer's log grow. Thread-safe.
  */
 final class LeaseFlood {
     private static final int LEASES = 200;
     private static final Duration TTL = Duration.ofHours(1);
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /**
+     * Limits the log's growth to about 1 MiB a second. Nodes take snapshots and purge once a second, so a faster flood
+     * makes the log that they must keep exceed its budget.
+     */
+    private static final long ROUND_MIN_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** The longest names make the longest log entries. */
@@ -36,7 +43,9 @@ final class LeaseFlood {
         clients.start("flood", () -> {
             try (FencegateClient client = FencegateClient.connect(config)) {
                 while (clients.isRunning()) {
+                    final long startNs = System.nanoTime();
                     renewAll(client);
+                    LockSupport.parkNanos(startNs + ROUND_MIN_NS - System.nanoTime());
                     final long deadlineNs = System.nanoTime() + PAUSE_NS;
                     while (!isOn && System.nanoTime() - deadlineNs < 0) {
                         client.poll();
@@ -47,7 +56,7 @@ final class LeaseFlood {
         });
     }
 
-    /** Sets whether it renews without a pause. */
+    /** Sets whether it renews at the higher rate. */
     void flood(final boolean isFlooding) {
         isOn = isFlooding;
     }
