@@ -3,13 +3,20 @@ package io.fencegate.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.role.MemberAddresses;
 import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.core.checkin.CheckInState;
+import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.grant.Partition;
+import io.fencegate.core.registry.Stamp;
 import io.fencegate.replica.MemberConfig;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.MemoryTempDirFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +25,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -202,6 +210,40 @@ class RecoveryAdviceTest {
 
     @Test
     @Tag("full")
+    void aLaggingMemberReturnsAfterItsFirstReportWasOvertaken(
+            @TempDir(factory = MemoryTempDirFactory.InEveryProfile.class) final Path memory) throws Exception {
+        final Spawned lost = startSequencer();
+        run(0, "g", "init" + PATIENTLY);
+        // The journal then enforces a floor above the registered one.
+        SampleJournal.losePower(root.resolve("g/journal"), 1000, memory);
+        run(0, "m0", "journal import " + path("g"));
+        configureMembers();
+        final List<Spawned> members = new ArrayList<>(startMembers());
+        final String old = acquireAndWrite("s");
+        final String floor = awaitRegisteredFloor();
+        stop(members.remove(1));
+        storeUnsentFirstReport(1);
+        stopAll(members);
+        stop(lost);
+        IoUtil.delete(root.resolve("s").toFile(), false);
+
+        ready(start("s", "sequencer --node 0"));
+        final List<Spawned> peers = List.of(startMember(0), startMember(2));
+        for (final Spawned peer : peers) {
+            ready(peer);
+        }
+        fence("s", old);
+        // Its last report names the fence that member 1 lacks.
+        stop(peers.get(1));
+        ready(startMember(1));
+
+        assertEquals(floor, awaitRegisteredFloor());
+        assertStale("s", old);
+        acquireAndWrite("s");
+    }
+
+    @Test
+    @Tag("full")
     void upRefusesAPartitionThatWasRolledBackAndReplacesOnlyThat() throws Exception {
         final String options = " --nodes 1 --partitions 2";
         final String partition = "d/partition" + Partition.indexOf("orders", 2);
@@ -293,6 +335,18 @@ class RecoveryAdviceTest {
                         + addresses.stream()
                                 .map(member -> member.endpoint(member.ingressPort()))
                                 .collect(Collectors.joining(",")));
+    }
+
+    /** Leaves what a member with a new copy stores just before it reports to a sequencer that has no reports. */
+    private void storeUnsentFirstReport(final int node) {
+        final Site site =
+                new Site(Configuration.of(Settings.all(), List.of()), root.resolve("m" + node), OptionalInt.of(node));
+        final long enforced = site.stored().storedFloor();
+        site.checkIns().update(state -> {
+            assertTrue(state.floor() < enforced, state + " enforced=" + enforced);
+            return new CheckInState(
+                    state.journalId(), enforced, node, Stamp.NONE, new Stamp(1, 1), 0, Intent.NONE, null);
+        });
     }
 
     private void addSettings(final String... lines) throws IOException {

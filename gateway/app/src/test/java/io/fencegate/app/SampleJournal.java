@@ -6,10 +6,13 @@ import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.journal.RaisedFence;
 import io.fencegate.journal.Refusal;
+import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.recovery.RecoveryHandler;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -68,6 +71,17 @@ final class SampleJournal implements AutoCloseable, RecoveryHandler {
                         .payload(5, 0xCAFE)
                         .resource(handle, fence)
                         .identity(utf8(label), utf8("")));
+    }
+
+    /** Leaves a journal as power loss does: with a token ceiling, and without its witness in shared memory. */
+    static void losePower(final Path directory, final long ceiling, final Path sharedMemory) throws IOException {
+        final Path file = new JournalDirectory(directory).ceiling();
+        final byte[] stored;
+        try (SampleJournal sample = new SampleJournal(directory, 1 << 20)) {
+            sample.journal.createCeiling(sharedMemory).store(ceiling);
+            stored = Files.readAllBytes(file);
+        }
+        Files.write(file, stored);
     }
 
     @Override
