@@ -23,6 +23,12 @@ class ResizeSimulatorTest {
         assertCovered(totals, SimulationMode.RESIZES.faultKinds(), Property.S1, Property.S2, Property.EXCLUSION);
     }
 
+    /** In this seed, a second copy of an open arrives after another process has written with the same ticket. */
+    @Test
+    void aLateCopyOfAnOpenDoesNotHideAnotherProcessesWrites() throws InterruptedException {
+        assertSeedsPass(SimulationMode.RESIZES, 3_016_586, 1);
+    }
+
     @Test
     void aSeedDecidesEverything() {
         assertDeterministic(SimulationMode.RESIZES, 3);

@@ -33,6 +33,9 @@ import org.agrona.DirectBuffer;
  * <p>A writer gives a refused write's sequence to its next write, and a response names only the sequence. That relies on
  * Aeron's order within a session. On a network without that order, a late copy of the refused write could be
  * acknowledged in place of the new one, so there the port starts a new session before it reuses a sequence.
+ * Likewise, a late copy of an open could take the resource back from a process with the same ticket, without the writer
+ * seeing that process's records. So there the port also starts a new session at a {@code DUPLICATE} that the gateway has
+ * not compared, and the next open compares the running CRC.
  *
  * <p>The library keeps its requests within the gateway's limit of pending responses. This port exceeds that limit, so
  * that writers meet {@code OVERLOADED}, but only until the faults stop.
@@ -239,7 +242,10 @@ final class GatewayPort implements SessionPort {
     private void onWriteAccepted(final Reply reply) {
         writesPending = Math.max(0, writesPending - 1);
         final WriterSession writer = writer(reply);
-        if (writer == null
+        final boolean isUncompared = reply.verdict() == Verdict.DUPLICATE && reply.position() == 0;
+        if (isUncompared && !context.network().isOrdered()) {
+            lose("uncompared=DUPLICATE");
+        } else if (writer == null
                 || !writer.onAccepted(reply.sequence(), reply.verdict(), reply.generation(), reply.position())) {
             lose("unexpected=WriteAccepted");
         }
