@@ -4,9 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.GatewayDirectory;
-import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.verification.container.OciImage;
-import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import io.fencegate.verification.harness.host.Installation;
@@ -17,7 +15,6 @@ import io.fencegate.verification.pods.kubernetes.Cluster;
 import io.fencegate.verification.pods.kubernetes.Manifest;
 import io.fencegate.verification.pods.kubernetes.Pod;
 import io.fencegate.verification.pods.kubernetes.Workload;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -25,14 +22,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** Installs one deployment on empty volumes, takes it through steps under load, and checks the result. Not thread-safe. */
 final class ChartRun {
     private static final int BUDGETS = 10;
+    private static final long BURST_MS = 20_000;
 
-    /** The log may exceed its budget by two segments. The rest is for snapshots, and for the delay until a purge. */
-    private static final long DISK_GROWTH_MAX = Chart.LOG_BUDGET + 2L * StorageConfig.SEGMENT_LENGTH_MIN + (4 << 20);
+    /** Nodes keep the log since their second-newest snapshot, and take snapshots and purge once a second. */
+    private static final long PURGE_DELAY_MS = 3000;
 
     private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(5);
     private static final long SCRAPE_INTERVAL_MS = 250;
@@ -61,6 +61,13 @@ final class ChartRun {
      */
     record Context(
             Terminal terminal, OciImage image, Chart chart, EarlierRelease release, Network network, Random random) {}
+
+    /** The time without one sequencer node, which has missed the log since the position {@code from}. */
+    private record Outage(List<Pod> survivors, long from, VolumeGrowth growth) {
+        boolean hasMissedAllBudgets() {
+            return Metrics.highest(survivors, Metrics.COMMITTED) >= from + BUDGETS * Chart.LOG_BUDGET;
+        }
+    }
 
     /** Creates a run that keeps its files in a new directory, and adds its counts to a summary. */
     ChartRun(final Context context, final Path root, final ResultLine summary) {
@@ -126,7 +133,11 @@ final class ChartRun {
                 loseWithVolume(gateway, 0);
             }
             case LOSE_NODE -> loseWithVolume(sequencer, leaderOf(sequencer, "sequencer"));
-            case NODE_DOWN -> keepNodeDown((leaderOf(sequencer, "sequencer") + 1) % sequencer.size());
+            case NODE_DOWN -> {
+                keepFollowerDown(this::floodSteadily);
+                awaitHealthy();
+                keepFollowerDown(this::floodAtFullSpeed);
+            }
             case KILL_ALL -> cluster.pods().forEach(Pod::kill);
             default -> {
                 install(
@@ -194,33 +205,49 @@ final class ChartRun {
         workload.schedule(ordinal, true);
     }
 
-    private void keepNodeDown(final int ordinal) {
+    private void keepFollowerDown(final Consumer<Outage> flood) {
+        final int ordinal = (leaderOf(sequencer, "sequencer") + 1) % sequencer.size();
         sequencer.schedule(ordinal, false);
         sequencer.pod(ordinal).kill();
         final List<Pod> survivors = sequencer.pods();
-        final long[] usedBefore = survivors.stream().mapToLong(ChartRun::used).toArray();
-        final long[] growthMax = {0};
+        final VolumeGrowth growth = new VolumeGrowth(
+                survivors.stream().map(pod -> pod.volume(DATA).toFile()).toList());
         final long from = awaitValue(survivors, Metrics.COMMITTED);
-        load.leases().flood(true);
-        scrapeUntil("ten budgets of log", () -> {
-            for (int i = 0; i < usedBefore.length; i++) {
-                growthMax[0] = Math.max(growthMax[0], used(survivors.get(i)) - usedBefore[i]);
-            }
-            if (growthMax[0] > DISK_GROWTH_MAX) {
-                throw Checks.violation(
-                        "a node's volume grew by " + growthMax[0] + " bytes, more than " + DISK_GROWTH_MAX);
-            }
-            return Metrics.highest(survivors, Metrics.COMMITTED) >= from + BUDGETS * Chart.LOG_BUDGET;
-        });
-        load.leases().flood(false);
-        summary.with("logBudget", Chart.LOG_BUDGET)
-                .with("logMissed", awaitValue(survivors, Metrics.COMMITTED) - from)
-                .with("diskGrowthMax", growthMax[0]);
+        flood.accept(new Outage(survivors, from, growth));
+        load.leases().renewAt(LeaseFlood.Pace.IDLE);
         scrapeUntil(
                 "the purge of the log that the node needs",
                 () -> survivors.stream().allMatch(pod -> Metrics.of(pod).value(Metrics.LOG_START) > from));
         load.awaitService();
         sequencer.schedule(ordinal, true);
+    }
+
+    private void floodSteadily(final Outage outage) {
+        load.leases().renewAt(LeaseFlood.Pace.STEADY);
+        scrapeUntil("ten budgets of log", () -> {
+            outage.growth().sample();
+            outage.growth().requireAtMost(VolumeGrowth.LIMIT);
+            return outage.hasMissedAllBudgets();
+        });
+        summary.with("logBudget", Chart.LOG_BUDGET)
+                .with("logMissed", awaitValue(outage.survivors(), Metrics.COMMITTED) - outage.from())
+                .with("diskGrowthMax", outage.growth().highest());
+    }
+
+    /** The log that waits for its purge can exceed the budget here, so the limit follows from the measured rate. */
+    private void floodAtFullSpeed(final Outage outage) {
+        final long startNs = System.nanoTime();
+        final LongSupplier elapsedMs = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        load.leases().renewAt(LeaseFlood.Pace.UNLIMITED);
+        scrapeUntil("ten budgets of log at full speed", () -> {
+            outage.growth().sample();
+            return outage.hasMissedAllBudgets() && elapsedMs.getAsLong() >= BURST_MS;
+        });
+        final long missed = awaitValue(outage.survivors(), Metrics.COMMITTED) - outage.from();
+        final long limit = VolumeGrowth.LIMIT + missed * PURGE_DELAY_MS / elapsedMs.getAsLong();
+        summary.with("burstLogMissed", missed)
+                .with("burstDiskGrowthMax", outage.growth().highest());
+        outage.growth().requireAtMost(limit);
     }
 
     private void awaitRollout() {
@@ -289,10 +316,5 @@ final class ChartRun {
 
     private Path journal(final int member) {
         return GatewayDirectory.member(gateway.pod(member).volume(DATA), member).resolve("journal");
-    }
-
-    private static long used(final Pod pod) {
-        final File volume = pod.volume(DATA).toFile();
-        return volume.getTotalSpace() - volume.getFreeSpace();
     }
 }

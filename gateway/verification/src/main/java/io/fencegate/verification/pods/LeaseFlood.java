@@ -13,21 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
-/**
- * Holds leases throughout a run, and fails it if one gets another token. It renews them once a second, or twenty times
- * a second to make the sequencer's log grow. Thread-safe.
- */
+/** Holds and renews leases throughout a run, and fails it if one gets another token. Thread-safe. */
 final class LeaseFlood {
     private static final int LEASES = 200;
     private static final Duration TTL = Duration.ofHours(1);
-    private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
-
-    /**
-     * Limits the log's growth to about 1 MiB a second. Nodes take snapshots and purge once a second, so a faster flood
-     * makes the log that they must keep exceed its budget.
-     */
-    private static final long ROUND_MIN_NS = TimeUnit.MILLISECONDS.toNanos(50);
-
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** The longest names make the longest log entries. */
@@ -35,8 +24,24 @@ final class LeaseFlood {
             IntStream.range(0, LEASES).mapToObj("%0128d"::formatted).toList();
 
     private final Map<String, Long> tokens = new HashMap<>();
-    private volatile boolean isOn;
+    private volatile Pace pace = Pace.IDLE;
     private volatile long rounds;
+
+    /** How often all leases are renewed, and so how fast the sequencer's log grows. */
+    enum Pace {
+        /** Once a second. */
+        IDLE(1000),
+        /** About 1 MiB of log a second. */
+        STEADY(50),
+        /** As fast as the sequencer responds. */
+        UNLIMITED(0);
+
+        private final long intervalNs;
+
+        Pace(final long intervalMs) {
+            intervalNs = TimeUnit.MILLISECONDS.toNanos(intervalMs);
+        }
+    }
 
     /** Starts its thread, which ends with the clients. */
     void start(final Clients clients, final ClientConfig config) {
@@ -45,20 +50,18 @@ final class LeaseFlood {
                 while (clients.isRunning()) {
                     final long startNs = System.nanoTime();
                     renewAll(client);
-                    LockSupport.parkNanos(startNs + ROUND_MIN_NS - System.nanoTime());
-                    final long deadlineNs = System.nanoTime() + PAUSE_NS;
-                    while (!isOn && System.nanoTime() - deadlineNs < 0) {
+                    while (System.nanoTime() - startNs < pace.intervalNs) {
                         client.poll();
-                        LockSupport.parkNanos(50 * IDLE_NS);
+                        LockSupport.parkNanos(5 * IDLE_NS);
                     }
                 }
             }
         });
     }
 
-    /** Sets whether it renews at the higher rate. */
-    void flood(final boolean isFlooding) {
-        isOn = isFlooding;
+    /** Takes effect after the current round. */
+    void renewAt(final Pace next) {
+        pace = next;
     }
 
     /** Returns how often all leases have been renewed. */

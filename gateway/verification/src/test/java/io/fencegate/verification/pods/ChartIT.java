@@ -24,6 +24,8 @@ class ChartIT {
 
         assertTrue(summary.get("logMissed") >= 10 * summary.get("logBudget"), summary::toString);
         assertTrue(summary.get("diskGrowthMax") <= summary.get("logMissed") / 2, summary::toString);
+        assertTrue(summary.get("burstLogMissed") >= 10 * summary.get("logBudget"), summary::toString);
+        assertTrue(summary.get("burstDiskGrowthMax") <= summary.get("burstLogMissed") / 2, summary::toString);
     }
 
     @Test
