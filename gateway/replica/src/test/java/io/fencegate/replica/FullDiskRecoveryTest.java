@@ -1,6 +1,8 @@
 package io.fencegate.replica;
 
 import static io.fencegate.replica.Writes.grant;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,11 +28,12 @@ import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -44,12 +47,16 @@ import org.junit.jupiter.api.io.TempDir;
 class FullDiskRecoveryTest {
     private static final int MEBIBYTE = 1 << 20;
     private static final long RESERVE = 24 * MEBIBYTE;
+    private static final long FREED_LENGTH = RESERVE + 8 * MEBIBYTE;
+
+    /**
+     * About 10 MiB a second. Retention copies at once what was written since its last step, up to 32 MiB. At full speed
+     * that takes more than half of a reserve as small as this one, and a member stops.
+     */
+    private static final long BATCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(25);
 
     /** By default Aeron records nothing on a disk as small as these. */
     private static final String AERON_FREE_LENGTH_MIN = Archive.Configuration.LOW_STORAGE_SPACE_THRESHOLD_PROP_NAME;
-
-    /** If other files have left the disk just short of full, a trim waits a minute for its checkpoint. */
-    private static final Duration FREEING_TIMEOUT = Duration.ofSeconds(90);
 
     private static final List<byte[]> BATCH = Collections.nCopies(4, new byte[60_000]);
 
@@ -145,16 +152,32 @@ class FullDiskRecoveryTest {
         return log;
     }
 
+    /** A purge of the Raft log may leave a disk just short of full, where a trim is not urgent, so this refills it. */
     private void awaitSpace(final Runnable append) {
         Await.slowlyUntil(
-                FREEING_TIMEOUT,
-                () -> freeLength() > RESERVE + 8 * MEBIBYTE && isAccepted(append),
-                () -> "waiting for space: free=" + freeLength());
+                () -> keepFullUntilFreed() && isAccepted(append), () -> "waiting for space: free=" + freeLength());
+    }
+
+    /** Fills each disk up to its reserve, unless enough is free without the filling. Returns whether all are freed. */
+    private boolean keepFullUntilFreed() throws IOException {
+        boolean areAllFreed = true;
+        for (final Path disk : disks) {
+            final Path filling = disk.resolve("filling");
+            final long free = disk.toFile().getUsableSpace();
+            if (free + filling.toFile().length() > FREED_LENGTH) {
+                Files.deleteIfExists(filling);
+            } else {
+                Files.write(filling, new byte[(int) Math.max(0, free - RESERVE)], CREATE, APPEND);
+                areAllFreed = false;
+            }
+        }
+        return areAllFreed;
     }
 
     private void appendUntilRefused(final Runnable append) {
         while (isAccepted(append)) {
             assertTrue(freeLength() > RESERVE / 2, "writes leave the reserve free");
+            LockSupport.parkNanos(BATCH_INTERVAL_NS);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.fencegate.testsupport;
 
-import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -9,7 +9,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /** Polls a condition on the calling thread, and throws {@link AssertionError} if it is not met within a minute. */
 public final class Await {
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long SLOW_POLL_MS = 50;
 
     private Await() {}
@@ -30,17 +30,12 @@ public final class Await {
 
     /** Calls {@code details} only on timeout, for the failure message. */
     public static void until(final Condition condition, final Supplier<String> details) {
-        poll(TIMEOUT, condition, details, new BackoffIdleStrategy());
+        poll(condition, details, new BackoffIdleStrategy());
     }
 
     /** Like {@link #until(Condition, Supplier)}, for a costly condition such as a command or an HTTP request. */
     public static void slowlyUntil(final Condition condition, final Supplier<String> details) {
-        slowlyUntil(TIMEOUT, condition, details);
-    }
-
-    /** Like {@link #slowlyUntil(Condition, Supplier)}, for what the product itself puts off for a minute. */
-    public static void slowlyUntil(final Duration timeout, final Condition condition, final Supplier<String> details) {
-        poll(timeout, condition, details, new SleepingMillisIdleStrategy(SLOW_POLL_MS));
+        poll(condition, details, new SleepingMillisIdleStrategy(SLOW_POLL_MS));
     }
 
     /** Returns the first value of {@code source} that is not null. */
@@ -55,12 +50,8 @@ public final class Await {
         return value.get();
     }
 
-    private static void poll(
-            final Duration timeout,
-            final Condition condition,
-            final Supplier<String> details,
-            final IdleStrategy idle) {
-        final long deadlineNs = System.nanoTime() + timeout.toNanos();
+    private static void poll(final Condition condition, final Supplier<String> details, final IdleStrategy idle) {
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!holds(condition)) {
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new AssertionError("timed out: " + details.get());
