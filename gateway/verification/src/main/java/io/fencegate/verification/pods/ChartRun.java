@@ -17,14 +17,16 @@ import io.fencegate.verification.pods.kubernetes.Pod;
 import io.fencegate.verification.pods.kubernetes.Workload;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import org.agrona.collections.MutableLong;
 
 /** Installs one deployment on empty volumes, takes it through steps under load, and checks the result. Not thread-safe. */
 final class ChartRun {
@@ -234,19 +236,27 @@ final class ChartRun {
                 .with("diskGrowthMax", outage.growth().highest());
     }
 
-    /** The log that waits for its purge can exceed the budget here, so the limit follows from the measured rate. */
+    /** The log that waits for its purge can exceed the budget here, so the limit follows from the highest rate. */
     private void floodAtFullSpeed(final Outage outage) {
         final long startNs = System.nanoTime();
-        final LongSupplier elapsedMs = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        final NavigableMap<Long, Long> committedAtMs = new TreeMap<>(Map.of(Long.MIN_VALUE, outage.from()));
+        final MutableLong unpurgedMax = new MutableLong();
         load.leases().renewAt(LeaseFlood.Pace.UNLIMITED);
         scrapeUntil("ten budgets of log at full speed", () -> {
             outage.growth().sample();
-            return outage.hasMissedAllBudgets() && elapsedMs.getAsLong() >= BURST_MS;
+            final long committed = Math.max(
+                    committedAtMs.lastEntry().getValue(), Metrics.highest(outage.survivors(), Metrics.COMMITTED));
+            final long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+            committedAtMs.put(nowMs, committed);
+            final long unpurged =
+                    committed - committedAtMs.floorEntry(nowMs - PURGE_DELAY_MS).getValue();
+            unpurgedMax.set(Math.max(unpurgedMax.get(), unpurged));
+            return nowMs >= BURST_MS && outage.hasMissedAllBudgets();
         });
-        final long missed = awaitValue(outage.survivors(), Metrics.COMMITTED) - outage.from();
-        final long limit = VolumeGrowth.LIMIT + missed * PURGE_DELAY_MS / elapsedMs.getAsLong();
-        summary.with("burstLogMissed", missed)
-                .with("burstDiskGrowthMax", outage.growth().highest());
+        final long limit = VolumeGrowth.LIMIT + unpurgedMax.get();
+        summary.with("burstLogMissed", committedAtMs.lastEntry().getValue() - outage.from())
+                .with("burstDiskGrowthMax", outage.growth().highest())
+                .with("burstDiskGrowthLimit", limit);
         outage.growth().requireAtMost(limit);
     }
 

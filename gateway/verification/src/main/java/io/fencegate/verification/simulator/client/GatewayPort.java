@@ -34,8 +34,8 @@ import org.agrona.DirectBuffer;
  * Aeron's order within a session. On a network without that order, a late copy of the refused write could be
  * acknowledged in place of the new one, so there the port starts a new session before it reuses a sequence.
  * Likewise, a late copy of an open could take the resource back from a process with the same ticket, without the writer
- * seeing that process's records. So there the port also starts a new session at a {@code DUPLICATE} that the gateway has
- * not compared, and the next open compares the running CRC.
+ * seeing that process's records. So there the port also starts a new session at a {@code DUPLICATE} whose payload CRC
+ * the gateway has not compared. The next open then compares the running CRC.
  *
  * <p>The library keeps its requests within the gateway's limit of pending responses. This port exceeds that limit, so
  * that writers meet {@code OVERLOADED}, but only until the faults stop.
