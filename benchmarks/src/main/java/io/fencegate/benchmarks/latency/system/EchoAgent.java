@@ -6,6 +6,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.fencegate.benchmarks.local.RawQueue;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import net.openhft.chronicle.core.time.SystemTimeProvider;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -17,7 +18,7 @@ import org.agrona.concurrent.Agent;
  */
 final class EchoAgent implements Agent {
     private static final int FRAGMENTS_MAX = 10;
-    private static final int TRIES_MAX = 1_000_000;
+    private static final long BACK_PRESSURE_TIMEOUT_SECONDS = 10;
 
     private final Subscription requests;
     private final ExclusivePublication responses;
@@ -43,12 +44,21 @@ final class EchoAgent implements Agent {
 
     private void onPing(final DirectBuffer buffer, final int offset, final int length, final Header header) {
         queue.append(buffer, offset, length);
-        for (int i = 0; i < TRIES_MAX; i++) {
-            if (responses.offer(buffer, offset, length) > 0) {
-                return;
-            }
+        if (responses.offer(buffer, offset, length) < 0) {
+            offerAgain(buffer, offset, length);
         }
-        throw new IllegalStateException("the baseline's client is not consuming responses: tries=" + TRIES_MAX);
+    }
+
+    /** Only the media driver ends back pressure, and its thread may have to wait for a core. */
+    private void offerAgain(final DirectBuffer buffer, final int offset, final int length) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(BACK_PRESSURE_TIMEOUT_SECONDS);
+        while (responses.offer(buffer, offset, length) < 0) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new IllegalStateException(
+                        "the baseline's client is not consuming responses: seconds=" + BACK_PRESSURE_TIMEOUT_SECONDS);
+            }
+            Thread.yield();
+        }
     }
 
     @Override

@@ -13,11 +13,14 @@ import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.recovery.RecordView;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
+import org.agrona.collections.MutableLong;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -49,6 +52,28 @@ class EchoBaselineTest {
         final int all = 2 * (MESSAGES + ClosedLoop.AWAKENING);
         assertEquals(all, recordsOfBaseline());
         assertEquals(all, recordsOfGateway());
+    }
+
+    @Test
+    void theEchoWaitsOutBackPressure() throws InterruptedException {
+        try (InProcessDriver driver = InProcessDriver.launch(Transport.IPC);
+                EchoBaseline baseline = new EchoBaseline(SystemConfig.of(driver, directory, LENGTH, Idling.YIELD))) {
+            baseline.resume();
+            final MutableLong unanswered = new MutableLong();
+            for (int round = 0; round < 5; round++) {
+                while (baseline.offer(0)) {
+                    unanswered.increment();
+                }
+                Thread.sleep(100);
+            }
+
+            final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+            while (unanswered.get() > 0 && System.nanoTime() - deadlineNs < 0) {
+                baseline.poll(writer -> unanswered.decrement());
+                Thread.yield();
+            }
+            assertEquals(0, unanswered.get());
+        }
     }
 
     private static void assertCounted(final LoopResult result) {
