@@ -248,6 +248,21 @@ class UsageTest {
         assertEquals(3, command.exitCode());
         assertTrue(command.err().contains("Fencegate is not running in dir=" + directory), command.err());
         assertFalse(command.err().contains("\tat "), command.err());
+        assertFalse(command.err().contains("FENCEGATE_URL"), command.err());
+    }
+
+    @Test
+    void theErrorSaysThatDirHasOverriddenTheUrlVariable() {
+        final InProcess command = InProcess.run(
+                Map.of("FENCEGATE_URL", "fencegate+tls://localhost"),
+                "",
+                "read",
+                "orders",
+                "--dir",
+                directory.toString());
+
+        assertEquals(3, command.exitCode());
+        assertTrue(command.err().contains("to use FENCEGATE_URL, leave out --dir"), command.err());
     }
 
     @Test

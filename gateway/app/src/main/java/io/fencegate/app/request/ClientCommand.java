@@ -381,7 +381,10 @@ public abstract class ClientCommand implements Callable<Integer> {
                             + "; start it with: fencegate up, or select a running system with --url, --dir, --config or "
                             + (target != Target.GATEWAY
                                     ? "--sequencer"
-                                    : "--gateway (aeron:ipc also needs --aeron-dir)"));
+                                    : "--gateway (aeron:ipc also needs --aeron-dir)")
+                            + (options.isUrlVariableIgnored(terminal)
+                                    ? "; to use FENCEGATE_URL, leave out --dir"
+                                    : ""));
         }
     }
 }

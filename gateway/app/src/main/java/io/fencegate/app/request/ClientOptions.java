@@ -221,6 +221,15 @@ public final class ClientOptions {
         return urlText != null;
     }
 
+    /** Returns whether {@code $FENCEGATE_URL} is set, and would apply without {@code --dir}. */
+    boolean isUrlVariableIgnored(final Terminal terminal) {
+        return hasDirectoryFlag()
+                && !hasUrlFlag()
+                && !terminal.environment()
+                        .getOrDefault(ConnectionString.VARIABLE, "")
+                        .isBlank();
+    }
+
     /** Returns the TTL in the connection string. */
     Optional<String> ttl() {
         return url.ttl().map(ttl -> ttl.toMillis() + "ms");
