@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EchoBaselineTest {
     private static final int MESSAGES = 200;
     private static final int LENGTH = 64;
+    private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
     @TempDir
     Path directory;
@@ -55,17 +56,11 @@ class EchoBaselineTest {
     }
 
     @Test
-    void theEchoWaitsOutBackPressure() throws InterruptedException {
+    void theEchoWaitsOutBackPressure() {
         try (InProcessDriver driver = InProcessDriver.launch(Transport.IPC);
                 EchoBaseline baseline = new EchoBaseline(SystemConfig.of(driver, directory, LENGTH, Idling.YIELD))) {
             baseline.resume();
-            final MutableLong unanswered = new MutableLong();
-            for (int round = 0; round < 5; round++) {
-                while (baseline.offer(0)) {
-                    unanswered.increment();
-                }
-                Thread.sleep(100);
-            }
+            final MutableLong unanswered = new MutableLong(offerUntilStalled(baseline));
 
             final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
             while (unanswered.get() > 0 && System.nanoTime() - deadlineNs < 0) {
@@ -74,6 +69,21 @@ class EchoBaselineTest {
             }
             assertEquals(0, unanswered.get());
         }
+    }
+
+    /** Reads no response, so both streams fill up. Returns the number of messages sent. */
+    private static long offerUntilStalled(final EchoBaseline baseline) {
+        long sent = 0;
+        long sentNs = System.nanoTime();
+        while (System.nanoTime() - sentNs < STALL_NS) {
+            if (baseline.offer(0)) {
+                sent++;
+                sentNs = System.nanoTime();
+            } else {
+                Thread.yield();
+            }
+        }
+        return sent;
     }
 
     private static void assertCounted(final LoopResult result) {
