@@ -25,6 +25,7 @@ import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.testsupport.Await;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +33,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -49,11 +48,8 @@ class FullDiskRecoveryTest {
     private static final long RESERVE = 24 * MEBIBYTE;
     private static final long FREED_LENGTH = RESERVE + 8 * MEBIBYTE;
 
-    /**
-     * About 10 MiB a second. Retention copies at once what was written since its last step, up to 32 MiB. At full speed
-     * that takes more than half of a reserve as small as this one, and a member stops.
-     */
-    private static final long BATCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(25);
+    /** Retention copies its backlog at once. If that takes over half of this small reserve, a member stops. */
+    private static final long SEGMENTS_LENGTH_MAX = 10 * MEBIBYTE;
 
     /** By default Aeron records nothing on a disk as small as these. */
     private static final String AERON_FREE_LENGTH_MIN = Archive.Configuration.LOW_STORAGE_SPACE_THRESHOLD_PROP_NAME;
@@ -177,8 +173,26 @@ class FullDiskRecoveryTest {
     private void appendUntilRefused(final Runnable append) {
         while (isAccepted(append)) {
             assertTrue(freeLength() > RESERVE / 2, "writes leave the reserve free");
-            LockSupport.parkNanos(BATCH_INTERVAL_NS);
+            Await.until(
+                    () -> segmentsLength() <= SEGMENTS_LENGTH_MAX,
+                    () -> "waiting for retention: segments=" + segmentsLength());
         }
+    }
+
+    /** Returns the bytes in journal segments on the disk that has the most. */
+    private long segmentsLength() {
+        return disks.stream()
+                .mapToLong(disk -> filesIn(disk.resolve("journal").toFile())
+                        .filter(generation -> generation.getName().startsWith("gen-"))
+                        .flatMap(FullDiskRecoveryTest::filesIn)
+                        .mapToLong(File::length)
+                        .sum())
+                .max()
+                .orElseThrow();
+    }
+
+    private static Stream<File> filesIn(final File directory) {
+        return Stream.ofNullable(directory.listFiles()).flatMap(Stream::of);
     }
 
     private static boolean isAccepted(final Runnable append) {
