@@ -9,6 +9,7 @@ import io.fencegate.journal.queue.SegmentHeader;
 import io.fencegate.journal.queue.SegmentId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,13 +124,17 @@ public final class SegmentMaker {
     }
 
     /** Writing the first document also makes Chronicle create the queue's file and index. */
-    private static void writeHeader(final ExcerptAppender appender, final SegmentId id, final int salt) {
-        final UnsafeBuffer header =
-                new UnsafeBuffer(BufferUtil.allocateDirectAligned(JournalLimits.SEGMENT_HEADER_LENGTH, Long.BYTES));
-        SegmentHeader.encode(header, id, salt);
-        final PointerBytesStore bytes = BytesStore.nativePointer();
-        bytes.set(header.addressOffset(), header.capacity());
-        appender.writeBytes(bytes);
+    static void writeHeader(final ExcerptAppender appender, final SegmentId id, final int salt) {
+        final ByteBuffer header = ByteBuffer.allocateDirect(JournalLimits.SEGMENT_HEADER_LENGTH);
+        try {
+            SegmentHeader.encode(new UnsafeBuffer(header), id, salt);
+            final PointerBytesStore bytes = BytesStore.nativePointer();
+            bytes.set(BufferUtil.address(header), header.capacity());
+            appender.writeBytes(bytes);
+        } finally {
+            // Chronicle has only the address. Without this last use, a garbage collection could free the memory first.
+            BufferUtil.free(header);
+        }
     }
 
     /** Allocates {@code keptLength} bytes after a segment's last record. */
