@@ -104,6 +104,11 @@ class FullDiskRecoveryTest {
                 });
             }
             assertEquals(List.of(), cluster.failures);
+            assertEquals(
+                    List.of(),
+                    cluster.notices.stream()
+                            .filter(notice -> notice.contains("journal is corrupt"))
+                            .toList());
         }
     }
 
