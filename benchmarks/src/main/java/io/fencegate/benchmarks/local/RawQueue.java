@@ -1,6 +1,7 @@
 package io.fencegate.benchmarks.local;
 
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -45,6 +46,7 @@ public final class RawQueue implements AutoCloseable {
     public void append(final DirectBuffer buffer, final int offset, final int length) {
         bytes.set(buffer.addressOffset() + offset, length);
         appender.writeBytes(bytes);
+        Reference.reachabilityFence(buffer);
     }
 
     /** Records in it, as its own index counts them. */

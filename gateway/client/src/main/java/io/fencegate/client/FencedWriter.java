@@ -19,6 +19,7 @@ import io.fencegate.client.takeover.TrimGuard;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
+import java.lang.ref.Reference;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -111,6 +112,8 @@ public final class FencedWriter implements AutoCloseable {
         try {
             return mustWait() ? BACK_PRESSURED : writer.offer(gateway.portForOffer(writer), buffer, offset, length);
         } finally {
+            // The payload is copied by its address, and the application may have no further use for the buffer.
+            Reference.reachabilityFence(buffer);
             thread.exit(isOutermost);
         }
     }
@@ -133,6 +136,7 @@ public final class FencedWriter implements AutoCloseable {
             batch.add(buffer, offset, length);
             return offerRequest(batch);
         } finally {
+            Reference.reachabilityFence(buffer);
             thread.exit(isOutermost);
         }
     }
@@ -150,6 +154,7 @@ public final class FencedWriter implements AutoCloseable {
         try {
             return offerRequest(batches.borrow().addAll(payloads));
         } finally {
+            Reference.reachabilityFence(payloads);
             thread.exit(isOutermost);
         }
     }
@@ -167,6 +172,7 @@ public final class FencedWriter implements AutoCloseable {
         try {
             return offerRequest(batches.borrow().ifNext(nextOffset).addAll(payloads));
         } finally {
+            Reference.reachabilityFence(payloads);
             thread.exit(isOutermost);
         }
     }

@@ -6,6 +6,7 @@ import com.kenai.jffi.HeapInvocationBuffer;
 import com.kenai.jffi.Invoker;
 import com.kenai.jffi.Library;
 import com.kenai.jffi.Type;
+import java.lang.ref.Reference;
 import java.util.Arrays;
 
 /**
@@ -61,7 +62,7 @@ final class ProcessCalls {
         arguments.putInt(0);
         arguments.putArray(info, 0, info.length, ArrayFlags.IN | ArrayFlags.OUT);
         arguments.putInt(WEXITED | WNOHANG | WNOWAIT);
-        return Invoker.getInstance().invokeInt(waitid, arguments) == 0 ? info[SIGINFO_PID_INDEX] : NO_CHILDREN;
+        return invoke(waitid, arguments) == 0 ? info[SIGINFO_PID_INDEX] : NO_CHILDREN;
     }
 
     private static void call(final String name, final long... values) {
@@ -75,7 +76,14 @@ final class ProcessCalls {
         for (final long value : values) {
             arguments.putLong(value);
         }
-        Invoker.getInstance().invokeInt(function, arguments);
+        invoke(function, arguments);
+    }
+
+    private static int invoke(final Function function, final HeapInvocationBuffer arguments) {
+        final int result = Invoker.getInstance().invokeInt(function, arguments);
+        // The call has only the address of the function's context, which a finalizer frees.
+        Reference.reachabilityFence(function);
+        return result;
     }
 
     private static Function function(final String name, final Type... parameters) {

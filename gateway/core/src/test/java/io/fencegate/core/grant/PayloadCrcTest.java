@@ -3,6 +3,7 @@ package io.fencegate.core.grant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
@@ -25,6 +26,7 @@ final class PayloadCrcTest {
 
         assertEquals(0xE3069283, payloadCrc.compute(onHeap, 0, 9));
         assertEquals(0xE3069283, payloadCrc.compute(offHeap, 5, 9));
+        Reference.reachabilityFence(offHeap);
     }
 
     @Test

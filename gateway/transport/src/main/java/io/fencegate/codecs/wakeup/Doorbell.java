@@ -58,6 +58,9 @@ public final class Doorbell implements WakeSignal, SocketWatcher, AutoCloseable 
     /** Left to the garbage collector to unmap, because another thread may still call {@link #wake} during the close. */
     private volatile UnsafeBuffer state = new UnsafeBuffer(ByteBuffer.allocateDirect(DoorbellAddress.STATE_LENGTH));
 
+    /** Keeps the previous state's memory, because another thread may be accessing it when {@link #listen} replaces it. */
+    private UnsafeBuffer replacedState;
+
     private DoorbellAddress address;
     private ServerSocketChannel listener;
     private boolean isWatchingSockets;
@@ -93,6 +96,7 @@ public final class Doorbell implements WakeSignal, SocketWatcher, AutoCloseable 
             at.delete();
             Files.write(at.stateFile(), new byte[DoorbellAddress.STATE_LENGTH], StandardOpenOption.CREATE_NEW);
             shareLikeDirectory(at.stateFile());
+            replacedState = state;
             state = new UnsafeBuffer(at.mapState());
             selector.wakeup();
             listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);

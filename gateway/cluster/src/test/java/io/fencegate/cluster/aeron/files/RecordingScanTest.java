@@ -10,6 +10,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,6 +84,7 @@ class RecordingScanTest {
 
         buffer.putByte(offset, (byte) (buffer.getByte(offset) ^ 1));
         replay.compute(buffer.addressOffset(), 32, FRAME - 32);
+        Reference.reachabilityFence(buffer);
 
         assertEquals(1, reports[0]);
     }
@@ -108,6 +110,7 @@ class RecordingScanTest {
         }
         final byte[] bytes = new byte[SEGMENT];
         buffer.getBytes(0, bytes);
+        Reference.reachabilityFence(buffer);
         return bytes;
     }
 }
