@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.aeron.archive.Archive;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
@@ -25,7 +24,6 @@ import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.testsupport.Await;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,14 +43,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class FullDiskRecoveryTest {
     private static final int MEBIBYTE = 1 << 20;
-    private static final long RESERVE = 24 * MEBIBYTE;
+
+    /** Members free their disks at different times. With a much smaller reserve, the last one to do so stops. */
+    private static final long RESERVE = JournalConfig.FREE_FLOOR_BYTES_DEFAULT;
+
+    private static final long DISK_LENGTH = RESERVE + 128 * MEBIBYTE;
     private static final long FREED_LENGTH = RESERVE + 8 * MEBIBYTE;
-
-    /** Retention copies its backlog at once. If that takes over half of this small reserve, a member stops. */
-    private static final long SEGMENTS_LENGTH_MAX = 10 * MEBIBYTE;
-
-    /** By default Aeron records nothing on a disk as small as these. */
-    private static final String AERON_FREE_LENGTH_MIN = Archive.Configuration.LOW_STORAGE_SPACE_THRESHOLD_PROP_NAME;
 
     private static final List<byte[]> BATCH = Collections.nCopies(4, new byte[60_000]);
 
@@ -64,7 +60,6 @@ class FullDiskRecoveryTest {
 
     @AfterEach
     void unmount() throws Exception {
-        System.clearProperty(AERON_FREE_LENGTH_MIN);
         for (final Path disk : disks) {
             assertEquals(0, run("umount", "-l", disk.toString()));
         }
@@ -72,7 +67,7 @@ class FullDiskRecoveryTest {
 
     @Test
     void onASingleGateway() throws Exception {
-        final JournalConfig journal = journal(mount(root.resolve("disk"), 56).resolve("journal"));
+        final JournalConfig journal = journal(mount(root.resolve("disk")).resolve("journal"));
         final List<Throwable> failures = new CopyOnWriteArrayList<>();
         try (MediaDriver driver = EmbeddedDriver.launch()) {
             final String aeron = driver.aeronDirectoryName();
@@ -89,10 +84,9 @@ class FullDiskRecoveryTest {
 
     @Test
     void onAReplicatedGateway() throws Exception {
-        System.setProperty(AERON_FREE_LENGTH_MIN, "1m");
         try (GatewayTestCluster cluster = new GatewayTestCluster(root, this::withSmallFiles)) {
             for (int member = 0; member < GatewayTestCluster.MEMBERS; member++) {
-                mount(cluster.directory(member), 64);
+                mount(cluster.directory(member));
             }
             cluster.startAll();
             try (FencegateClient client = FencegateClient.connect(cluster.client(1))) {
@@ -102,8 +96,10 @@ class FullDiskRecoveryTest {
                     cluster.start(leader);
                     cluster.awaitReady();
                 });
+            } finally {
+                // A member that has stopped frees nothing, so its failure explains a timeout.
+                assertEquals(List.of(), cluster.failures);
             }
-            assertEquals(List.of(), cluster.failures);
             assertEquals(
                     List.of(),
                     cluster.notices.stream()
@@ -178,26 +174,7 @@ class FullDiskRecoveryTest {
     private void appendUntilRefused(final Runnable append) {
         while (isAccepted(append)) {
             assertTrue(freeLength() > RESERVE / 2, "writes leave the reserve free");
-            Await.until(
-                    () -> segmentsLength() <= SEGMENTS_LENGTH_MAX,
-                    () -> "waiting for retention: segments=" + segmentsLength());
         }
-    }
-
-    /** Returns the bytes in journal segments on the disk that has the most. */
-    private long segmentsLength() {
-        return disks.stream()
-                .mapToLong(disk -> filesIn(disk.resolve("journal").toFile())
-                        .filter(generation -> generation.getName().startsWith("gen-"))
-                        .flatMap(FullDiskRecoveryTest::filesIn)
-                        .mapToLong(File::length)
-                        .sum())
-                .max()
-                .orElseThrow();
-    }
-
-    private static Stream<File> filesIn(final File directory) {
-        return Stream.ofNullable(directory.listFiles()).flatMap(Stream::of);
     }
 
     private static boolean isAccepted(final Runnable append) {
@@ -231,10 +208,10 @@ class FullDiskRecoveryTest {
                 .withRetained(4 * MEBIBYTE, JournalConfig.RETAINED_NS_ALL);
     }
 
-    private Path mount(final Path disk, final int mebibytes) throws Exception {
+    private Path mount(final Path disk) throws Exception {
         Files.createDirectories(disk);
         assumeTrue(
-                run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", disk.toString()) == 0,
+                run("mount", "-t", "tmpfs", "-o", "size=" + DISK_LENGTH, "tmpfs", disk.toString()) == 0,
                 "no tmpfs can be mounted here");
         disks.add(disk);
         return disk;
