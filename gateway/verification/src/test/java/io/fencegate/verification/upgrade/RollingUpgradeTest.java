@@ -129,12 +129,11 @@ class RollingUpgradeTest {
                         .strip();
         final String filled =
                 call(connection, ("x".repeat(32_000) + "\n").repeat(LONG_RECORDS), "write", "early", early);
-        load = launch("load", true, List.of(ReleasedLoad.class.getName(), aeron, endpoints, channel, "true"));
-        progress("go");
         final String ticket = Programs.fencegate("", "acquire", "by-new-client", "--ttl=1h", "--sequencer=" + endpoints)
                 .strip();
         final String[] write = {"write", "by-new-client", "--ticket=" + ticket, "--gateway=" + channel, memory()};
         Programs.fencegate("old", write);
+        startLoadThatReclaimsFences(old);
 
         upgradeLeaderLast("sequencer", old.nodes(), node -> node(false, node));
         final int first = (leader() + 1) % NODES;
@@ -157,16 +156,12 @@ class RollingUpgradeTest {
     @Test
     void fromE52a50a0BothReleasesLeadOneLogThroughout() throws Exception {
         final Clusters old = startClusters("e52a50a0");
-        load = launch(
-                "load",
-                true,
-                List.of(ReleasedLoad.class.getName(), old.aeron(), old.endpoints(), old.channel(), "true"));
-        progress("go");
         final String sequencer = "--sequencer=" + old.endpoints();
         final String ticket = Programs.fencegate("", "acquire", "by-new-client", "--ttl=1h", sequencer)
                 .strip();
         final String[] connection = {"--gateway=" + old.channel(), "--aeron-dir=" + old.aeron()};
         call(connection, "old", "write", "by-new-client", "--ticket=" + ticket, "--if-next=0");
+        startLoadThatReclaimsFences(old);
         final List<String> ledger = new ArrayList<>();
         leadOnBothReleases(ledger);
 
@@ -203,6 +198,15 @@ class RollingUpgradeTest {
         final String channel = awaitAll(gateways).endpoint(Settings.CLIENT_GATEWAY_CHANNEL);
         final String aeron = stage.awaitServer(role(true, "driver")).endpoint(Settings.CLIENT_AERON_DIRECTORY);
         return new Clusters(nodes, gateways, endpoints, channel, aeron);
+    }
+
+    /** A ticket must have written before this, because a name without a fence needs a token above the reclaimed ones. */
+    private void startLoadThatReclaimsFences(final Clusters old) {
+        load = launch(
+                "load",
+                true,
+                List.of(ReleasedLoad.class.getName(), old.aeron(), old.endpoints(), old.channel(), "true"));
+        progress("go");
     }
 
     /** Each release's client starts from the other's snapshots and trims, and adds its own. */
