@@ -68,8 +68,9 @@ final class RealGateway implements AutoCloseable {
 
     void start() {
         // To leave more alone than there is comes to the same as a disk that others have filled.
+        // Opens may use half of the reserve, so even that half exceeds the disk, whatever other tests free.
         final long freeFloorBytes =
-                hasSpace ? 1 << 20 : 2 * directory.getParent().toFile().getUsableSpace();
+                hasSpace ? 1 << 20 : 2 * directory.getParent().toFile().getTotalSpace();
         final GatewayConfig small =
                 SmallServers.gateway(aeronDirectoryName, endpoints, directory, keys, freeFloorBytes, threading);
         final GatewayConfig config = new GatewayConfig(
