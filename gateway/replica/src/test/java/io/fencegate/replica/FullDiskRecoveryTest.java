@@ -21,6 +21,7 @@ import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.segment.DiskReserve;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.testsupport.Await;
@@ -122,6 +123,7 @@ class FullDiskRecoveryTest {
                         assertThrows(RefusedException.class, huge::snapshot).verdict());
             }
         }
+        awaitShareOfOtherLogs();
         failOver.run();
         try (PolledLog ledger = takeOver(client, "ledger", 50)) {
             // Retention may be making a copy in the reserve, and frees the original only afterwards.
@@ -137,6 +139,15 @@ class FullDiskRecoveryTest {
             events.delete();
             awaitSpace(() -> events.writeAtomic(BATCH));
         }
+    }
+
+    /** One log takes at most half of the space for snapshots. Writes may have used some, and retention does briefly. */
+    private void awaitShareOfOtherLogs() {
+        final long floor = new DiskReserve(RESERVE, MEBIBYTE).snapshotFloor();
+        final long freeLengthMin = floor + (RESERVE - floor) / 3;
+        Await.slowlyUntil(
+                () -> freeLength() > freeLengthMin,
+                () -> "waiting for the space that a log leaves to others: free=" + freeLength());
     }
 
     /** Takes over a log whose snapshot has a number of entries of 4,000 bytes. */
