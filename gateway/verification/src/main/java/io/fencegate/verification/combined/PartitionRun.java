@@ -262,6 +262,7 @@ final class PartitionRun implements AutoCloseable {
     /** Compares the gateway and the followers with the model. */
     void check() {
         pauseLoad();
+        gateway.awaitPosition(model.positionLast());
         contents.checkGateway(gateway, model, LogModel.LIVE);
         deployment.await("the standbys, followers and views to catch up", load.logs()::areReadersCaughtUp);
         followers.check(() -> ContentCheck.positionFirst(gateway));
@@ -296,6 +297,7 @@ final class PartitionRun implements AutoCloseable {
     /** Pauses the load, and waits until each of the gateway's journals has every acknowledged record. */
     void awaitCaughtUp() {
         pauseLoad();
+        gateway.awaitPosition(model.positionLast());
         for (final Member node : gateway.nodes()) {
             deployment.await(
                     node + " to catch up",

@@ -1,5 +1,6 @@
 package io.fencegate.verification.pods;
 
+import io.fencegate.verification.harness.server.MetricsText;
 import io.fencegate.verification.pods.kubernetes.Pod;
 import java.util.List;
 
@@ -11,7 +12,7 @@ import java.util.List;
 record Metrics(List<String> lines) {
     static final String COMMITTED = "fencegate_sequencer_position_committed";
     static final String LOG_START = "fencegate_sequencer_position_log_start";
-    static final String JOURNAL_POSITION = "fencegate_gateway_journal_position";
+    static final String JOURNAL_POSITION = MetricsText.JOURNAL_POSITION;
 
     static Metrics of(final Pod pod) {
         return new Metrics(pod.get("metrics", "/metrics").lines().toList());
@@ -24,11 +25,7 @@ record Metrics(List<String> lines) {
 
     /** Returns a metric's value, or -1. */
     long value(final String name) {
-        return lines.stream()
-                .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))
-                .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                .findFirst()
-                .orElse(-1);
+        return MetricsText.value(lines, name);
     }
 
     /** Returns whether the pod leads the cluster of a role, which is sequencer or gateway. */

@@ -158,6 +158,18 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
+    /**
+     * Waits until every node reports a journal that reaches a position. Until then a member may be replacing its journal
+     * with a copy, so its directory cannot be read. Only a gateway that checks in reports this.
+     */
+    public void awaitPosition(final long position) {
+        for (final Member node : nodes) {
+            final String metrics = addresses.endpoint(node.id(), METRICS_PORT_OFFSET);
+            deployment.await(
+                    node + " to reach position " + position, () -> MetricsProbe.journalPosition(metrics) >= position);
+        }
+    }
+
     void startDriver() {
         if (driver != null) {
             deployment.supervisor().start(List.of(driver));

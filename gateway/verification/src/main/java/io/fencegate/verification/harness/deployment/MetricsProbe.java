@@ -2,6 +2,7 @@ package io.fencegate.verification.harness.deployment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.fencegate.verification.harness.server.MetricsText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -22,6 +23,15 @@ final class MetricsProbe {
             return get(endpoint, "/metrics").contains("\nfencegate_");
         } catch (final IOException notYet) {
             return false;
+        }
+    }
+
+    /** Returns the position of a gateway's last journal record, or -1 if it does not report one. */
+    static long journalPosition(final String endpoint) {
+        try {
+            return MetricsText.value(get(endpoint, "/metrics").lines().toList(), MetricsText.JOURNAL_POSITION);
+        } catch (final IOException notYet) {
+            return -1;
         }
     }
 
