@@ -53,6 +53,7 @@ class Relay:
         self.connections: list[asyncio.StreamWriter] = []
 
         self._listeners: list[asyncio.Server] = []
+        self._tasks: list[asyncio.Task[None] | None] = []
         self._stopped = asyncio.Event()
         port: Future[int] = Future()
         threading.Thread(target=asyncio.run, args=(self._serve(port),), daemon=True).start()
@@ -80,9 +81,14 @@ class Relay:
             server.close()
 
     async def _listen(self, handler: Handler, *, has_tls: bool) -> int:
+        async def serve(requests: asyncio.StreamReader, client: asyncio.StreamWriter) -> None:
+            # Once the client has left, nothing else keeps the task from being collected while it awaits the proxy.
+            self._tasks.append(asyncio.current_task())
+            await handler(requests, client)
+
         tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
         tls.load_cert_chain(self.servers.certificate, self.servers.key)
-        server = await asyncio.start_server(handler, "127.0.0.1", 0, ssl=tls if has_tls else None)
+        server = await asyncio.start_server(serve, "127.0.0.1", 0, ssl=tls if has_tls else None)
         self._listeners.append(server)
         return int(server.sockets[0].getsockname()[1])
 
