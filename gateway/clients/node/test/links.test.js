@@ -169,7 +169,8 @@ test("many waiters block for longer, and move from a silent proxy together", asy
   const blocks = [];
   const replyTo = (command, _, words) => {
     if (command !== "FG.ACQUIRE") {
-      return "+OK\r\n";
+      // Waiters would stay with a proxy that responds to heartbeats.
+      return command === "PING" ? undefined : "+OK\r\n";
     }
     blocks.push(Number(words.at(-1)));
     return blocks.at(-1) === 1 ? ":1\r\n" : undefined;
