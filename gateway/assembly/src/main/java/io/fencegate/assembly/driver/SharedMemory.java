@@ -153,7 +153,8 @@ public final class SharedMemory {
     /** A file system without a limit reports a size of 0. */
     private DriverLogs.Overflow overflow(final Path logs, final int divisor) {
         final long length = parent.toFile().getTotalSpace();
-        return new DriverLogs.Overflow(logs, length == 0 ? Long.MAX_VALUE : length / divisor, SharedMemory::protect);
+        return new DriverLogs.Overflow(
+                logs, length == 0 ? Long.MAX_VALUE : length / divisor, SharedMemory::protect, FileTree::tryDelete);
     }
 
     /**

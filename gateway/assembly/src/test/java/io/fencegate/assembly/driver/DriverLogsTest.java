@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.link.ClientDriverDirectories;
+import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.transport.driver.DriverLogs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +50,8 @@ class DriverLogsTest {
     void aLogBeyondTheBudgetGoesToTheOverflowDirectory() {
         final MediaDriver.Context context = ClientDriverDirectories.newContext(parent);
         final Path overflow = parent.resolve("overflow");
-        final DriverLogs.Overflow location = new DriverLogs.Overflow(overflow, 100 << 20, SharedMemory::protect);
+        final DriverLogs.Overflow location =
+                new DriverLogs.Overflow(overflow, 100 << 20, SharedMemory::protect, FileTree::tryDelete);
         DriverLogs.install(context, Optional.empty(), Optional.of(location));
         try (MediaDriver driver = EmbeddedDriver.launch(context);
                 Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
@@ -58,6 +62,22 @@ class DriverLogsTest {
             }
         }
         assertFalse(Files.exists(overflow));
+    }
+
+    @Test
+    void aLinkInTheOverflowDirectoryIsNotFollowed() throws IOException {
+        final MediaDriver.Context context = ClientDriverDirectories.newContext(parent);
+        final SharedMemory memory = SharedMemory.of(Configuration.of(List.of(Settings.MEMORY_DIRECTORY), List.of()));
+        final DriverLogs.Overflow location = memory.proxyOverflow(parent, Path.of("proxy"));
+        final Path other = Files.createDirectory(parent.resolve("other"));
+        final Path file = Files.createFile(other.resolve("file"));
+        Files.createSymbolicLink(Files.createDirectories(location.directory()).resolve("link"), other);
+        DriverLogs.install(context, Optional.empty(), Optional.of(location));
+
+        EmbeddedDriver.launch(context).close();
+
+        assertFalse(Files.exists(location.directory()));
+        assertTrue(Files.exists(file));
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
@@ -39,8 +38,9 @@ public final class DriverLogs implements LogFactory {
      * @param directory used only by this driver; it is emptied at start and removed on close
      * @param mappedBytesMax how much the driver may map in shared memory
      * @param onCreated restricts access to the directory, before it holds a log buffer
+     * @param deletion deletes the directory with its contents, if it exists
      */
-    public record Overflow(Path directory, long mappedBytesMax, Consumer<Path> onCreated) {}
+    public record Overflow(Path directory, long mappedBytesMax, Consumer<Path> onCreated, Consumer<Path> deletion) {}
 
     /** Gives other users access to the driver's files. */
     public interface Group {
@@ -91,7 +91,7 @@ public final class DriverLogs implements LogFactory {
 
     @Override
     public void close() {
-        overflow.ifPresent(location -> IoUtil.delete(location.directory().toFile(), true));
+        deleteOverflow();
     }
 
     private synchronized LogFactory choose(final int termLength) {
@@ -120,8 +120,12 @@ public final class DriverLogs implements LogFactory {
             return;
         }
         mappedBytes = context.systemCounters().get(SystemCounterDescriptor.BYTES_CURRENTLY_MAPPED);
-        overflow.ifPresent(location -> IoUtil.delete(location.directory().toFile(), true));
+        deleteOverflow();
         inMemory = factory(context.aeronDirectoryName(), mappedBytes);
+    }
+
+    private void deleteOverflow() {
+        overflow.ifPresent(location -> location.deletion().accept(location.directory()));
     }
 
     private LogFactory factory(final String directory, final AtomicCounter counter) {
