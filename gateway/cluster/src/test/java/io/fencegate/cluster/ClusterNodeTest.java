@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.Aeron;
 import io.aeron.Image;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.client.AeronCluster;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.fencegate.cluster.NodeListener.Reason;
 import io.fencegate.cluster.config.ClusterRole;
 import io.fencegate.cluster.config.ClusterTimings;
@@ -25,6 +28,7 @@ import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -34,10 +38,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes or one in one process, each launched by itself, with a log budget of one segment. */
 @Tag("system")
@@ -134,6 +141,31 @@ class ClusterNodeTest {
                     return services[lagging].count == 11;
                 },
                 this::describeNodes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, MEMBERS})
+    void aServiceThatMissedAReplayIsReportedAndRecoversByARestart(final int count) {
+        members = members.subList(0, count);
+        final int leader = launchAll();
+        final int replaying = (leader + 1) % count;
+        services[leader].allowsSnapshots = false;
+        // The replay is longer than its window, so the archive is still running it when it is stopped.
+        send(leader, SEGMENT / MESSAGE_LENGTH);
+        Await.until(() -> services[replaying].count == sent);
+        nodes[replaying].close();
+
+        launch(replaying, pausedBeforeItJoins());
+        Await.until(() -> isWaitingForItsService(replaying));
+        stopReplays(replaying);
+        mayStart.complete(null);
+
+        final Stop stop = awaitStop(replaying);
+        assertEquals(Reason.RESTART_REQUIRED, stop.reason());
+        assertTrue(stop.message().startsWith("the gateway node waits for a log that has closed"), stop.message());
+        restart(replaying);
+        Await.until(() -> nodes[replaying].state() == NodeState.READY && services[replaying].count == sent);
+        assertEquals(List.of(), List.copyOf(stops));
     }
 
     @Test
@@ -238,9 +270,9 @@ class ClusterNodeTest {
 
     /** Returns the leader. */
     private int launchAll() {
-        IntStream.range(0, MEMBERS).forEach(i -> launch(i, new CountingService()));
-        Await.until(() -> IntStream.range(0, MEMBERS).allMatch(i -> nodes[i].state() == NodeState.READY));
-        return IntStream.range(0, MEMBERS)
+        IntStream.range(0, members.size()).forEach(i -> launch(i, new CountingService()));
+        Await.until(() -> IntStream.range(0, members.size()).allMatch(i -> nodes[i].state() == NodeState.READY));
+        return IntStream.range(0, members.size())
                 .filter(i -> nodes[i].isLeader())
                 .findFirst()
                 .orElseThrow();
@@ -261,6 +293,41 @@ class ClusterNodeTest {
                 config,
                 service,
                 (member, reason, message, cause) -> stops.add(new Stop(member, reason, message, cause)));
+    }
+
+    /** Returns a service that pauses from the consensus module's first duty cycle until {@link #mayStart}. */
+    private CountingService pausedBeforeItJoins() {
+        final CountingService service = new CountingService();
+        final CompletableFuture<Void> paused = new CompletableFuture<>();
+        service.onConsensusCycle = () -> {
+            service.onBackgroundWork = () -> {
+                paused.complete(null);
+                mayStart.join();
+            };
+            Await.until(paused::isDone);
+        };
+        return service;
+    }
+
+    private static boolean isWaitingForItsService(final int id) {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getKey().getName().equals("gw-" + id + "-consensus"))
+                .flatMap(thread -> Arrays.stream(thread.getValue()))
+                .anyMatch(frame -> frame.getMethodName().equals("awaitServicesReady"));
+    }
+
+    /** Ends a node's replays as its archive does after a timeout, and waits until nothing can join them. */
+    private void stopReplays(final int id) {
+        try (AeronArchive archive = AeronArchive.connect(new AeronArchive.Context()
+                .aeronDirectoryName(aeronDirectory(id).toString())
+                .controlRequestChannel("aeron:ipc?term-length=128k")
+                .controlResponseChannel("aeron:ipc?term-length=128k")
+                .controlRequestStreamId(AeronArchive.Configuration.localControlStreamId()))) {
+            final CountersReader counters = archive.context().aeron().countersReader();
+            final long revoked = counters.getCounterValue(SystemCounterDescriptor.PUBLICATIONS_REVOKED.id());
+            archive.stopAllReplays(Aeron.NULL_VALUE);
+            Await.until(() -> counters.getCounterValue(SystemCounterDescriptor.PUBLICATIONS_REVOKED.id()) > revoked);
+        }
     }
 
     private void restart(final int id) {

@@ -19,7 +19,10 @@ final class CountingService implements HostedService, ClusteredService {
     volatile long count;
     volatile long clusterIdAtStart;
     volatile boolean canApplyAtOnce = true;
+    volatile boolean allowsSnapshots = true;
     volatile Runnable onStart = () -> {};
+    volatile Runnable onBackgroundWork = () -> {};
+    volatile Runnable onConsensusCycle = () -> {};
     volatile Consumer<Header> onMessage = header -> {};
 
     boolean mayShareThread;
@@ -48,6 +51,11 @@ final class CountingService implements HostedService, ClusteredService {
     }
 
     @Override
+    public boolean isPermanent(final long logPosition) {
+        return allowsSnapshots;
+    }
+
+    @Override
     public void onDriverLaunched(final ClusterNode launched) {
         node = launched;
     }
@@ -56,7 +64,8 @@ final class CountingService implements HostedService, ClusteredService {
     public void configure(final ConsensusModule.Context context) {
         context.ingressChannel("aeron:udp?term-length=64k")
                 .isIpcIngressAllowed(true)
-                .egressChannel("aeron:ipc");
+                .egressChannel("aeron:ipc")
+                .clusterTimeConsumerSupplier(concluded -> nowMs -> onConsensusCycle.run());
     }
 
     @Override
@@ -80,6 +89,12 @@ final class CountingService implements HostedService, ClusteredService {
             final Header header) {
         count++;
         onMessage.accept(header);
+    }
+
+    @Override
+    public int doBackgroundWork(final long nowNs) {
+        onBackgroundWork.run();
+        return 0;
     }
 
     @Override

@@ -5,8 +5,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Detects a node that hangs while joining a leader's log. If that log closes after the consensus module has subscribed
- * to it but before the service has, the service waits for it forever, and the consensus module waits for the service.
+ * Detects a node that hangs while joining a leader's log, or a replay of its own. If that log closes after the consensus
+ * module has subscribed to it but before the service has, the service waits for it forever, and the consensus module
+ * waits for the service. The archive closes a replay to which a starved node has not subscribed in time.
  *
  * <p>{@code ConsensusModuleAgent.awaitServicesReady} has no timeout. No upstream issue is known for this case;
  * <a href="https://github.com/aeron-io/aeron/issues/1923">Aeron issue 1923</a> has another cause of the same wait.
@@ -28,7 +29,9 @@ public final class JoinWatchdog {
     /** Called by the consensus thread at the end of each duty cycle. */
     public void onDutyCycle(final long electionState) {
         if (electionState == ElectionState.FOLLOWER_LOG_AWAIT.code()
-                || electionState == ElectionState.FOLLOWER_CATCHUP_AWAIT.code()) {
+                || electionState == ElectionState.FOLLOWER_CATCHUP_AWAIT.code()
+                || electionState == ElectionState.FOLLOWER_REPLAY.code()
+                || electionState == ElectionState.LEADER_REPLAY.code()) {
             joiningCycle.setRelease(++cycles);
         } else if (joiningCycle.getPlain() != NOT_JOINING) {
             joiningCycle.setRelease(NOT_JOINING);

@@ -16,7 +16,7 @@ class JoinWatchdogTest {
     private final JoinWatchdog watch = new JoinWatchdog();
 
     @ParameterizedTest
-    @EnumSource(names = {"FOLLOWER_LOG_AWAIT", "FOLLOWER_CATCHUP_AWAIT"})
+    @EnumSource(names = {"FOLLOWER_LOG_AWAIT", "FOLLOWER_CATCHUP_AWAIT", "FOLLOWER_REPLAY", "LEADER_REPLAY"})
     void aJoinThatBlocksIsStuckAfterTheTimeout(final ElectionState state) {
         watch.onDutyCycle(state.code());
 
@@ -59,6 +59,9 @@ class JoinWatchdogTest {
         assertTrue(Bytecode.of(election, "followerLogAwait").contains("tryJoinLogAsFollower"));
         assertTrue(Bytecode.of(election, "followerCatchupAwait").contains("tryJoinLogAsFollower"));
         assertTrue(Bytecode.of(agent, "tryJoinLogAsFollower").contains("awaitServicesReady"));
+        assertTrue(Bytecode.of(election, "followerReplay").contains("LogReplay.doWork"));
+        assertTrue(Bytecode.of(election, "leaderReplay").contains("LogReplay.doWork"));
+        assertTrue(Bytecode.of("io.aeron.cluster.LogReplay", "doWork").contains("awaitServicesReady"));
 
         final String wait = Bytecode.of(agent, "awaitServicesReady");
         assertTrue(wait.contains("ServiceAck.hasReached"), wait);
