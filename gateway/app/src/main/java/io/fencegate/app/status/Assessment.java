@@ -71,8 +71,7 @@ final class Assessment {
         if (!outages.isEmpty()) {
             return State.UNAVAILABLE;
         }
-        final boolean areAllReady = servers.stream()
-                .allMatch(server -> server.role().equals(Server.PROXY) ? server.isReady() : counts(server));
+        final boolean areAllReady = servers.stream().allMatch(this::isInService);
         return areAllReady && impairments.isEmpty() && hasGateway() && !secrets.differ()
                 ? State.HEALTHY
                 : State.DEGRADED;
@@ -90,10 +89,13 @@ final class Assessment {
         return reasons;
     }
 
-    /** Returns what the operator should know, although it does not affect the state. */
+    /** Returns what the operator should know, although it does not keep a host from stopping. */
     List<String> notes() {
         final List<String> notes = new ArrayList<>(secrets.notes());
         notes.addAll(HeldLevel.notes(servers));
+        if (canLoseHost()) {
+            servers.stream().filter(server -> !isInService(server)).forEach(server -> notes.add(describe(server)));
+        }
         servers.stream()
                 .map(server -> server.fields().get("nextHosts"))
                 .filter(hosts -> hosts != null && !outages.isEmpty())
@@ -124,6 +126,18 @@ final class Assessment {
         return clusters.getOrDefault(cluster, List.of()).stream()
                 .filter(Server::leads)
                 .max(Comparator.comparingLong(Server::term));
+    }
+
+    private boolean isInService(final Server server) {
+        return server.role().equals(Server.PROXY) ? server.isReady() : counts(server);
+    }
+
+    /** Returns why a server is not in service. */
+    private static String describe(final Server server) {
+        final String name = "the " + server.role() + " at " + server.address();
+        return server.isReady()
+                ? name + " is not in the term of its leader: term=" + server.term()
+                : name + " is not ready: state=" + server.state();
     }
 
     /** Only a server that is ready in its leader's term helps that leader to a majority. */

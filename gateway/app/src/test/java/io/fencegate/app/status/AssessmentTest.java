@@ -50,6 +50,23 @@ class AssessmentTest {
         assertEquals(canLoseHost, assessment.reasons().isEmpty());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "LFFJF, READY,      'the gateway at d:3 is not ready: state=JOINING'",
+        "LFFFU, READY,      'the gateway at e:4 is not ready: state=UNREACHABLE'",
+        "LOFFF, READY,      'the gateway at b:1 is not in the term of its leader: term=4'",
+        "LFFFF, NO_GATEWAY, 'the proxy at a:9 is not ready: state=NO_GATEWAY'"
+    })
+    void aServerThatTheClusterCanSpareIsNamedInANote(final String gateway, final String proxy, final String note) {
+        final List<Server> servers = cluster(Server.GATEWAY, 0, gateway, "abcde");
+        servers.add(new Server(Server.PROXY, 0, 0, "a:9", "a", Map.of("state", proxy)));
+        final Assessment assessment = new Assessment(servers);
+
+        assertEquals(Assessment.State.DEGRADED, assessment.state());
+        assertTrue(assessment.canLoseHost());
+        assertEquals(List.of(note), assessment.notes());
+    }
+
     @Test
     void noOtherHostMayStopWhileOneIsAboutTo() {
         final List<Server> servers = cluster(Server.GATEWAY, 0, "LFF", "abc");
