@@ -52,6 +52,9 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     /** A step of the handshake may have to set up a stream in each direction before its request and response. */
     private static final int STEP_ROUND_TRIPS = 4;
 
+    /** A handshake that keeps making progress may take so many message timeouts. */
+    private static final int MESSAGE_TIMEOUTS_PER_ATTEMPT = 3;
+
     /** The nodes of a resized cluster elect their leader within so many attempts. */
     private static final int PROMPT_ATTEMPTS_AFTER_RESIZE = 5;
 
@@ -71,7 +74,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     private String ingressEndpoints;
     private EgressChannel egressChannel;
 
-    /** The remaining attempts that are repeated without a longer timeout or pause. */
+    /** The remaining attempts that are repeated without a pause. */
     private int promptAttempts;
 
     private AeronCluster.AsyncConnect connecting;
@@ -84,6 +87,9 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
 
     /** When the connection attempt began, or last received a response. */
     private long progressNs;
+
+    /** When the current step of the connection attempt began. */
+    private long stepNs;
 
     /** Whether the next response is the first of its session, and so ends a round trip from {@link #progressNs}. */
     private boolean isSessionNew;
@@ -113,7 +119,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
      * @param ingressEndpoints the sequencer nodes
      * @param egressChannel the response channel
      * @param logins supplies the credentials
-     * @param connectTimer the timeout of a connection attempt
+     * @param connectTimer the timeout of each step of a connection attempt
      * @param backoff the delays between connection attempts
      * @param adapter decodes the responses
      */
@@ -305,11 +311,31 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
             newEpoch();
             return 1;
         }
-        if (connectTimer.isExpired(nowNs) && nowNs - progressNs >= STEP_ROUND_TRIPS * delay.delayNs()) {
+        if (isStepLate(nowNs)) {
             lastError = new IllegalStateException("timed out connecting to the sequencer: step=" + connecting.state());
             drop(nowNs);
         }
         return 0;
+    }
+
+    /**
+     * A new attempt would give a busy media driver the same work again, behind that of the last one. So only the driver
+     * of an IPC route, for which there is an alternative, has to add the streams within the attempt's timeout.
+     */
+    private boolean isStepLate(final long nowNs) {
+        if (nowNs - stepNs >= messageTimeoutNs()) {
+            return true;
+        }
+        final AeronCluster.AsyncConnect.State step = connecting.state();
+        final boolean isAddingStreams = step == AeronCluster.AsyncConnect.State.CREATE_EGRESS_SUBSCRIPTION
+                || step == AeronCluster.AsyncConnect.State.CREATE_INGRESS_PUBLICATIONS;
+        return (isIpc || !isAddingStreams)
+                && connectTimer.isExpired(nowNs)
+                && nowNs - progressNs >= STEP_ROUND_TRIPS * delay.delayNs();
+    }
+
+    private long messageTimeoutNs() {
+        return MESSAGE_TIMEOUT_NS + delay.exchangeDelayNs();
     }
 
     private void renumber() {
@@ -323,8 +349,11 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         close();
     }
 
-    /** After a redirect, the leader's publication may be connected already, which is no round trip. */
+    /** Each step has a whole timeout, so an attempt on a busy host is not replaced just before it succeeds. */
     private void onStepEnded(final AeronCluster.AsyncConnect.State step, final long nowNs) {
+        stepNs = nowNs;
+        connectTimer.extend(nowNs);
+        // After a redirect, the leader's publication may be connected already, which is no round trip.
         if (step == AeronCluster.AsyncConnect.State.POLL_RESPONSE
                 || step == AeronCluster.AsyncConnect.State.AWAIT_PUBLICATION_CONNECTED && !hasReachedNode) {
             hasReachedNode = true;
@@ -349,7 +378,6 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         if (promptAttempts > 0) {
             promptAttempts--;
             backoff.onSuccess();
-            isConnectTimerRunning = false;
         }
         if (isConnectTimerRunning) {
             connectTimer.again(nowNs);
@@ -362,7 +390,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
                 .ownsAeronClient(false)
                 .credentialsSupplier(logins.next())
                 .errorHandler(this::onError)
-                .messageTimeoutNs(MESSAGE_TIMEOUT_NS + delay.exchangeDelayNs())
+                .messageTimeoutNs(MESSAGE_TIMEOUTS_PER_ATTEMPT * messageTimeoutNs())
                 .newLeaderTimeoutNs(NEW_LEADER_TIMEOUT_NS)
                 .ingressChannel("aeron:udp?term-length=128k")
                 .ingressEndpoints(ingressEndpoints)
@@ -376,7 +404,10 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         connectStep = null;
         hasReachedNode = false;
         progressNs = nowNs;
+        stepNs = nowNs;
         connecting = AeronCluster.asyncConnect(context);
+        // Aeron has taken the deadline of the whole attempt, and reads the timeout again when the leader changes.
+        context.messageTimeoutNs(messageTimeoutNs());
         return 1;
     }
 

@@ -36,6 +36,11 @@ public final class RetryTimer {
         deadlineNs = nowNs + waitNs;
     }
 
+    /** Gives the current attempt its whole timeout again, because it has made progress. */
+    public void extend(final long nowNs) {
+        deadlineNs = nowNs + waitNs;
+    }
+
     /** Starts a retry if {@link #isLate} has seen a timeout since the last response, and otherwise a first attempt. */
     public void next(final long nowNs) {
         if (wasLate) {
