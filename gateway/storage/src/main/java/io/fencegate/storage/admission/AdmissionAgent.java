@@ -40,6 +40,12 @@ public final class AdmissionAgent implements Agent {
 
     private static final int REJECTIONS_PER_CYCLE = 4;
 
+    /**
+     * The driver works through its commands one at a time, and a member's election needs it too. Behind a burst of
+     * clients that would take longer than the election's timeouts, partly for clients that have given up by then.
+     */
+    private static final int ADDING_MAX = 2;
+
     /** Clients above the session limit that are still admitted, in order to receive {@code SESSION_LIMIT}. */
     static final int REFUSED_CHANNELS_MAX = 16;
 
@@ -113,6 +119,7 @@ public final class AdmissionAgent implements Agent {
                 + closeEnded()
                 + startAdmissions()
                 + pollAdmissions()
+                + addSomeResponses()
                 + rejectSome()
                 + closer.poll(clock.nanoTime());
     }
@@ -243,6 +250,21 @@ public final class AdmissionAgent implements Agent {
             }
         }
         return work;
+    }
+
+    private int addSomeResponses() {
+        int adding = 0;
+        for (int i = 0; i < pendingClients.size(); i++) {
+            adding += pendingClients.get(i).state() == PendingClient.State.ADDING ? 1 : 0;
+        }
+        int started = 0;
+        for (int i = 0; i < pendingClients.size() && adding + started < ADDING_MAX; i++) {
+            if (pendingClients.get(i).state() == PendingClient.State.WAITING) {
+                pendingClients.get(i).startAdding();
+                started++;
+            }
+        }
+        return started;
     }
 
     private void closeFailed(final PendingClient refused, final long nowNs) {

@@ -176,6 +176,28 @@ class LineByHandTest {
     }
 
     @Test
+    void aBurstOfClientsGivesTheMediaDriverTwoCommandsAtATime() {
+        final List<WireClient> burst = new ArrayList<>();
+        try {
+            for (int i = 0; i < 16; i++) {
+                burst.add(fixture.ipc(i));
+            }
+
+            // Each command to the driver takes one correlation ID.
+            final long firstId = aeron.nextCorrelationId() + 1;
+            admission.doWork();
+            assertEquals(2, aeron.nextCorrelationId() - firstId);
+
+            for (final WireClient client : burst) {
+                client.sendHello(1);
+                assertEquals("RequestRefused RECOVERING", reply(client).brief());
+            }
+        } finally {
+            CloseHelper.closeAll(burst);
+        }
+    }
+
+    @Test
     void noOpenIsAnsweredBeforeItsFenceIsOnDiskAtAnyDurability() {
         serve(Durability.PROCESS);
         hello(alice);
