@@ -2,6 +2,7 @@ package io.fencegate.cluster.aeron.election;
 
 import static io.aeron.cluster.ElectionFixture.LEADER_TIMEOUT_MS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.aeron.cluster.ElectionFixture;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long a leader or follower tolerates silence. */
@@ -87,6 +89,37 @@ class NewTermTimeoutsTest {
     }
 
     @Test
+    void eachFailedJoinDoublesTheTimeoutOfThatElectionUpToEightTimes() {
+        member.follow();
+        for (final int factor : new int[] {1, 2, 4, 8, 8}) {
+            endDutyCycle(ElectionState.CANVASS);
+            assertEquals(factor * LEADER_TIMEOUT_MS, electionsTimeoutMs());
+            endDutyCycle(ElectionState.FOLLOWER_LOG_REPLICATION);
+            endDutyCycle(ElectionState.INIT);
+        }
+
+        endDutyCycle(ElectionState.CLOSED);
+        assertEquals(LEADER_TIMEOUT_MS, electionsTimeoutMs());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "FOLLOWER_CATCHUP_AWAIT,   INIT,    2",
+        "FOLLOWER_LOG_AWAIT,       INIT,    2",
+        "FOLLOWER_LOG_REPLICATION, CANVASS, 1",
+        "FOLLOWER_BALLOT,          INIT,    1",
+        "LEADER_READY,             INIT,    1",
+        "CLOSED,                   INIT,    1"
+    })
+    void onlyAFollowersErrorWhileItJoinsIsAFailedJoin(
+            final ElectionState from, final ElectionState to, final int factor) {
+        endDutyCycle(from);
+        endDutyCycle(to);
+
+        assertEquals(factor * LEADER_TIMEOUT_MS, electionsTimeoutMs());
+    }
+
+    @Test
     void aHeartbeatExactlyOneExtensionLaterIsNoticed() {
         beginTerm(false);
         member.advance(SESSIONS_MS);
@@ -112,6 +145,10 @@ class NewTermTimeoutsTest {
         member.advance(1000);
         member.receiveHeartbeats();
         endDutyCycle(ElectionState.CLOSED);
+    }
+
+    private long electionsTimeoutMs() {
+        return NANOSECONDS.toMillis(member.context().leaderHeartbeatTimeoutNs());
     }
 
     private long toleratedSilenceMs() {
