@@ -41,8 +41,8 @@ public final class AdmissionAgent implements Agent {
     private static final int REJECTIONS_PER_CYCLE = 4;
 
     /**
-     * The driver works through its commands one at a time, and a member's election needs it too. Behind a burst of
-     * clients that would take longer than the election's timeouts, partly for clients that have given up by then.
+     * The response publications that the media driver has been asked for and has not added yet. It takes commands one at
+     * a time, so those of a member's election would otherwise wait for a whole burst of clients.
      */
     private static final int ADDING_MAX = 2;
 
@@ -52,6 +52,7 @@ public final class AdmissionAgent implements Agent {
     private final List<Subscription> subscriptions = new ArrayList<>();
     private final LongArrayList subscriptionIds = new LongArrayList();
     private final ArrayDeque<Image> arrivals = new ArrayDeque<>();
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private final ArrayDeque<Rejection> rejections = new ArrayDeque<>();
     private final ArrayList<PendingClient> pendingClients = new ArrayList<>();
     private final List<ClientGroup> groups;
@@ -65,6 +66,9 @@ public final class AdmissionAgent implements Agent {
     private final NanoClock clock;
     private final CompletableFuture<Void> listening = new CompletableFuture<>();
     private volatile boolean isListenRequested;
+
+    /** A client that has a slot, and whose admission and timeout have not begun. */
+    private record Waiting(Image image, ClientGroup group) {}
 
     /** A client that is to be disconnected without being admitted. */
     private record Rejection(Image image, String reason) {}
@@ -117,9 +121,9 @@ public final class AdmissionAgent implements Agent {
         return invokeConductor()
                 + startListening()
                 + closeEnded()
-                + startAdmissions()
+                + reserveSlots()
                 + pollAdmissions()
-                + addSomeResponses()
+                + startAdmissions()
                 + rejectSome()
                 + closer.poll(clock.nanoTime());
     }
@@ -182,7 +186,7 @@ public final class AdmissionAgent implements Agent {
         }
     }
 
-    private int startAdmissions() {
+    private int reserveSlots() {
         int count = 0;
         for (Image image = arrivals.poll(); image != null; image = arrivals.poll()) {
             final ClientGroup group = groupOf(image);
@@ -196,7 +200,26 @@ public final class AdmissionAgent implements Agent {
                 logins.onNoRoom();
                 rejections.add(new Rejection(image, Verdict.SESSION_LIMIT.name()));
             } else {
-                pendingClients.add(startAdmission(group, image));
+                waiting.add(new Waiting(image, group));
+            }
+            count++;
+        }
+        return count;
+    }
+
+    private int startAdmissions() {
+        int adding = 0;
+        for (int i = 0; i < pendingClients.size(); i++) {
+            adding += pendingClients.get(i).isAdding() ? 1 : 0;
+        }
+        int count = 0;
+        while (adding < ADDING_MAX && !waiting.isEmpty()) {
+            final Waiting next = waiting.remove();
+            if (next.image.isClosed()) {
+                next.group.releaseSlot();
+            } else {
+                pendingClients.add(startAdmission(next.group, next.image));
+                adding++;
             }
             count++;
         }
@@ -205,8 +228,9 @@ public final class AdmissionAgent implements Agent {
 
     /** Each rejection waits for the driver, so they are limited: a flood of them must not delay admissions. */
     private int rejectSome() {
+        final int limit = waiting.isEmpty() ? REJECTIONS_PER_CYCLE : 1;
         int count = 0;
-        while (count < REJECTIONS_PER_CYCLE && !rejections.isEmpty()) {
+        while (count < limit && !rejections.isEmpty()) {
             final Rejection next = rejections.remove();
             reject(next.image, next.reason);
             count++;
@@ -250,21 +274,6 @@ public final class AdmissionAgent implements Agent {
             }
         }
         return work;
-    }
-
-    private int addSomeResponses() {
-        int adding = 0;
-        for (int i = 0; i < pendingClients.size(); i++) {
-            adding += pendingClients.get(i).state() == PendingClient.State.ADDING ? 1 : 0;
-        }
-        int started = 0;
-        for (int i = 0; i < pendingClients.size() && adding + started < ADDING_MAX; i++) {
-            if (pendingClients.get(i).state() == PendingClient.State.WAITING) {
-                pendingClients.get(i).startAdding();
-                started++;
-            }
-        }
-        return started;
     }
 
     private void closeFailed(final PendingClient refused, final long nowNs) {

@@ -19,8 +19,6 @@ import io.fencegate.storage.trunk.Trunk;
 final class PendingClient {
     /** The steps of an admission. */
     enum State {
-        /** The media driver has not been asked for the response publication yet. */
-        WAITING,
         /** The media driver is adding the response publication. */
         ADDING,
         /** The publication is not connected yet. */
@@ -36,14 +34,13 @@ final class PendingClient {
     private final Aeron aeron;
     private final ClientGroup group;
     private final Image requests;
-    private final String responsesChannel;
+    private final long responsesRegistrationId;
     private final long deadlineNs;
     private final LoginContext logins;
-    private long responsesRegistrationId = Aeron.NULL_VALUE;
     private ExclusivePublication responses;
     private ReadPosition readPosition;
     private LoginAdapter login;
-    private State state = State.WAITING;
+    private State state = State.ADDING;
 
     PendingClient(
             final Aeron aeron,
@@ -55,19 +52,9 @@ final class PendingClient {
         this.aeron = aeron;
         this.group = group;
         this.requests = requests;
-        this.responsesChannel = responsesChannel;
         this.deadlineNs = deadlineNs;
         this.logins = logins;
-    }
-
-    State state() {
-        return state;
-    }
-
-    /** Asks the media driver for the response publication of a client that is waiting. */
-    void startAdding() {
         responsesRegistrationId = aeron.asyncAddExclusivePublication(responsesChannel, group.responsesStreamId());
-        state = State.ADDING;
     }
 
     /** Advances as far as possible, and returns the new state. */
@@ -111,6 +98,10 @@ final class PendingClient {
         }
     }
 
+    boolean isAdding() {
+        return state == State.ADDING;
+    }
+
     /** Returns why the admission failed. */
     String reason() {
         return login == null ? "the client is not receiving responses" : "the client did not log in";
@@ -129,7 +120,7 @@ final class PendingClient {
     void abandon() {
         if (responses != null) {
             responses.close();
-        } else if (responsesRegistrationId != Aeron.NULL_VALUE) {
+        } else {
             aeron.asyncRemovePublication(responsesRegistrationId);
         }
     }
