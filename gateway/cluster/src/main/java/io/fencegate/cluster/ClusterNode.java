@@ -512,7 +512,7 @@ public final class ClusterNode implements AutoCloseable {
                         config.memberId(),
                         Reason.RESTART_REQUIRED,
                         "the " + config.role().name()
-                                + " node waits for a log that has closed, and must be restarted: member="
+                                + " node has waited too long to join a log, and must be restarted: member="
                                 + config.memberId(),
                         null);
             }

@@ -162,7 +162,7 @@ class ClusterNodeTest {
 
         final Stop stop = awaitStop(replaying);
         assertEquals(Reason.RESTART_REQUIRED, stop.reason());
-        assertTrue(stop.message().startsWith("the gateway node waits for a log that has closed"), stop.message());
+        assertTrue(stop.message().startsWith("the gateway node has waited too long to join a log"), stop.message());
         restart(replaying);
         Await.until(() -> nodes[replaying].state() == NodeState.READY && services[replaying].count == sent);
         assertEquals(List.of(), List.copyOf(stops));

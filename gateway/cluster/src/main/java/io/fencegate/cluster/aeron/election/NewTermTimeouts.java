@@ -21,9 +21,7 @@ import java.util.concurrent.TimeUnit;
  * <p>After a resize, the members start their other components and take all clients back at once, in code that is not
  * compiled yet. An election would only repeat that work, so a founder's timeout is longer for its first 30 s.
  *
- * <p>A follower has one timeout to set up the streams on which it joins a leader, which takes many round trips and
- * commands to the media driver. On a slow link or host it would start again for ever, so each failure doubles the
- * timeout for the rest of that election.
+ * <p>{@link FailedJoins} extends it for a follower that has not managed to join a leader in time.
  *
  * <p>It relies on {@code SessionManager.prepareSessionsForNewTerm}. {@code ConsensusModuleAgent} keeps its timeout in a
  * final field, so this postpones the private times from which that counts. No upstream issue is known.
@@ -37,15 +35,13 @@ public final class NewTermTimeouts {
     private static final int SYNCS_PER_TIMEOUT = 4;
     private static final long FOUNDING_MS = 30_000;
     private static final long FOUNDING_EXTENSION_NS = TimeUnit.SECONDS.toNanos(4);
-    private static final int DOUBLINGS_MAX = 3;
 
     private final ConsensusModule.Context consensus;
     private final long configuredNs;
     private final long foundingEndMs;
+    private final FailedJoins joins;
     private volatile Agent agent;
     private boolean wasElecting;
-    private boolean wasJoining;
-    private int doublings;
     private long sessionsExtensionNs;
     private long termStartPosition;
     private long termStartMs;
@@ -77,6 +73,7 @@ public final class NewTermTimeouts {
         this.consensus = consensus;
         foundingEndMs = isFounding ? consensus.clusterClock().timeMillis() + FOUNDING_MS : Long.MIN_VALUE;
         configuredNs = consensus.leaderHeartbeatTimeoutNs();
+        joins = new FailedJoins(configuredNs, consensus.clusterClock());
     }
 
     /**
@@ -109,11 +106,12 @@ public final class NewTermTimeouts {
             extend(nowMs);
         }
         wasElecting = isElecting;
-        countFailedJoins(ElectionState.get(electionState));
-        final long loadExtensionNs =
-                SYNCS_PER_TIMEOUT * slowSyncNs + (nowMs < foundingEndMs ? FOUNDING_EXTENSION_NS : 0);
+        joins.onDutyCycle(ElectionState.get(electionState));
+        final long loadExtensionNs = SYNCS_PER_TIMEOUT * slowSyncNs
+                + (nowMs < foundingEndMs ? FOUNDING_EXTENSION_NS : 0)
+                + joins.extensionNs();
         // Only an election reads the timeout from the context.
-        consensus.leaderHeartbeatTimeoutNs((configuredNs << doublings) + loadExtensionNs);
+        consensus.leaderHeartbeatTimeoutNs(configuredNs + loadExtensionNs);
         if (sessionsExtensionNs > 0 && (isElecting || hasTermCommitted() || hasExtendedTimeoutPassed(nowMs))) {
             sessionsExtensionNs = 0;
         }
@@ -121,23 +119,6 @@ public final class NewTermTimeouts {
             final boolean isFollower = consensus.clusterNodeRoleCounter().get() == Cluster.Role.FOLLOWER.code();
             agent.extendTimeout(loadExtensionNs + sessionsExtensionNs, isFollower && !isElecting);
         }
-    }
-
-    /** An error takes an election back to its first state. */
-    private void countFailedJoins(final ElectionState state) {
-        if (state == ElectionState.CLOSED) {
-            doublings = 0;
-        } else if (state == ElectionState.INIT && wasJoining) {
-            doublings = Math.min(doublings + 1, DOUBLINGS_MAX);
-        }
-        wasJoining = switch (state) {
-            case FOLLOWER_LOG_REPLICATION,
-                    FOLLOWER_CATCHUP_INIT,
-                    FOLLOWER_CATCHUP_AWAIT,
-                    FOLLOWER_LOG_AWAIT,
-                    FOLLOWER_READY -> true;
-            default -> false;
-        };
     }
 
     private void extend(final long nowMs) {

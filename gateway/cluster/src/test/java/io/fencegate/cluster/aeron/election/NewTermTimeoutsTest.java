@@ -102,9 +102,25 @@ class NewTermTimeoutsTest {
         assertEquals(LEADER_TIMEOUT_MS, electionsTimeoutMs());
     }
 
+    @Test
+    void aCanvassThatNoLeaderRespondsToEndsTheDoubling() {
+        endDutyCycle(ElectionState.FOLLOWER_LOG_AWAIT);
+        endDutyCycle(ElectionState.INIT);
+        endDutyCycle(ElectionState.CANVASS);
+
+        member.advance(LEADER_TIMEOUT_MS - 1);
+        endDutyCycle(ElectionState.CANVASS);
+        assertEquals(2 * LEADER_TIMEOUT_MS, electionsTimeoutMs());
+
+        member.advance(1);
+        endDutyCycle(ElectionState.CANVASS);
+        assertEquals(LEADER_TIMEOUT_MS, electionsTimeoutMs());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "FOLLOWER_CATCHUP_AWAIT,   INIT,    2",
+        "FOLLOWER_CATCHUP,         INIT,    2",
         "FOLLOWER_LOG_AWAIT,       INIT,    2",
         "FOLLOWER_LOG_REPLICATION, CANVASS, 1",
         "FOLLOWER_BALLOT,          INIT,    1",
