@@ -93,9 +93,10 @@ final class Assessment {
     List<String> notes() {
         final List<String> notes = new ArrayList<>(secrets.notes());
         notes.addAll(HeldLevel.notes(servers));
-        if (canLoseHost()) {
-            servers.stream().filter(server -> !isInService(server)).forEach(server -> notes.add(describe(server)));
-        }
+        servers.stream()
+                .filter(server -> server.role().equals(Server.PROXY) ? outages.isEmpty() : canLoseHost())
+                .filter(server -> !isInService(server))
+                .forEach(server -> notes.add(describe(server)));
         servers.stream()
                 .map(server -> server.fields().get("nextHosts"))
                 .filter(hosts -> hosts != null && !outages.isEmpty())

@@ -68,6 +68,14 @@ class AssessmentTest {
     }
 
     @Test
+    void theProxyOfTheOnlyHostIsNamedToo() {
+        final List<Server> servers = cluster(Server.GATEWAY, 0, "L", "a");
+        servers.add(new Server(Server.PROXY, 0, 0, "a:9", "a", Map.of("state", "STARTING")));
+
+        assertEquals(List.of("the proxy at a:9 is not ready: state=STARTING"), new Assessment(servers).notes());
+    }
+
+    @Test
     void noOtherHostMayStopWhileOneIsAboutTo() {
         final List<Server> servers = cluster(Server.GATEWAY, 0, "LFF", "abc");
         servers.get(0).fields().put("missing", "STOPPING");
