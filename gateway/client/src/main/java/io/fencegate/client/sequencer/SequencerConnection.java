@@ -52,7 +52,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     /** A step of the handshake may have to set up a stream in each direction before its request and response. */
     private static final int STEP_ROUND_TRIPS = 4;
 
-    /** A handshake that keeps making progress may take so many message timeouts. */
+    /** A handshake that keeps making progress may take this many message timeouts. */
     private static final int MESSAGE_TIMEOUTS_PER_ATTEMPT = 3;
 
     /** The nodes of a resized cluster elect their leader within so many attempts. */
@@ -319,8 +319,8 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     }
 
     /**
-     * A new attempt would give a busy media driver the same work again, behind that of the last one. So only the driver
-     * of an IPC route, for which there is an alternative, has to add the streams within the attempt's timeout.
+     * A new attempt would give a busy media driver the same work again. So it may take a message timeout to add the
+     * streams, except on an IPC route, for which UDP is an alternative.
      */
     private boolean isStepLate(final long nowNs) {
         if (nowNs - stepNs >= messageTimeoutNs()) {

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Follows a cluster's host list through replacements and resizes, by reading the hosts' status ports. It starts when a
- * server is first needed. It then asks one host now and then, and several times a second while a server is missed.
+ * server is first needed. It then asks one host now and then, and more often while a server is missed.
  *
  * <p>Thread-safe. The timer and the queries run on other threads, so no method waits for a host or a name server.
  */
@@ -32,6 +32,9 @@ public final class HostTracker implements HostSource, AutoCloseable {
 
     /** For a resize in progress, and for an outage that lasts longer than any resize. */
     private static final long WATCHFUL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** The pause grows after this many rounds, because hosts that take long to serve again need their CPU for that. */
+    private static final int ROUNDS_PER_STEP = 4;
 
     private static final int HURRIED_ROUNDS_MAX = 60;
 
@@ -143,12 +146,17 @@ public final class HostTracker implements HostSource, AutoCloseable {
 
     private long pauseNs() {
         if (hurriedRounds > 0) {
-            return hurriedRounds < HURRIED_ROUNDS_MAX ? HURRIED_INTERVAL_NS : WATCHFUL_INTERVAL_NS;
+            return hurriedPauseNs(hurriedRounds);
         }
         if (hosts.isResizing()) {
             return Math.min(intervalNs, WATCHFUL_INTERVAL_NS);
         }
         return topology == Topology.UNKNOWN ? NO_CLUSTER_FACTOR * intervalNs : intervalNs;
+    }
+
+    /** Returns the mean pause after a number of rounds in which a server has been missed. */
+    static long hurriedPauseNs(final int rounds) {
+        return Math.min(HURRIED_INTERVAL_NS * (1 + rounds / ROUNDS_PER_STEP), WATCHFUL_INTERVAL_NS);
     }
 
     /** One host in turn; all if the last did not have the list; and then also those that may have left long ago. */
