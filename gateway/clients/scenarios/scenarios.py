@@ -119,6 +119,20 @@ def slow_commit(run: Run) -> None:
 
 
 @scenario
+def slow_commit_of_a_repeated_write(run: Run) -> None:
+    relay, client = run.relayed_client()
+    client.call("lock", run.name)
+    relay.delays[b"FG.APPEND"] = 60
+    write = client.start("write", run.name, payloads=["once"])
+    until(lambda: relay.commands[b"FG.APPEND"])
+    pings = relay.commands[b"PING"]
+    until(lambda: relay.commands[b"PING"] > pings)  # The gate probes a proxy that has not replied.
+    relay.delays[b"FG.APPEND"] = 4
+    equal(client.result(write), 0)
+    equal(relay.commands[b"FG.APPEND"], 2)
+
+
+@scenario
 def acquire_that_a_proxy_delays(run: Run) -> None:
     relay, name = run.relay(), run.name
     client = run.client(run.servers.url(relay.port, run.servers.port) + "&timeout=6s")

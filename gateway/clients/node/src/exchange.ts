@@ -23,6 +23,8 @@ interface Options {
   timeoutMs?: number;
   /** A fixed end of the repeats. Otherwise they end after the timeout, in which time with progress does not count. */
   deadline?: number;
+  /** A command in doubt is repeated until then, if that is later. It is read again for each attempt. */
+  doubtDeadline?: () => number;
   cancellation?: Cancellation;
   /** Whether a command that is in doubt must not be sent again. */
   isAtMostOnce?: boolean;
@@ -79,7 +81,7 @@ export class Exchange {
           refusals.push(error);
         }
         const refusal = this.#finalRefusal(refusals, untried);
-        if (refusal || now() + pauseMs >= this.deadline || (this.isInDoubt && this.options.isAtMostOnce)) {
+        if (refusal || now() + pauseMs >= this.#end() || (this.isInDoubt && this.options.isAtMostOnce)) {
           throw refusal ?? refusals[0] ?? new UnreachableError("UNREACHABLE", error.detail);
         }
         if (now() >= Math.max(warnAt, lane.nextWarningAt)) {
@@ -97,17 +99,21 @@ export class Exchange {
     }
   }
 
+  #end(): number {
+    return this.isInDoubt ? Math.max(this.deadline, this.options.doubtDeadline?.() ?? 0) : this.deadline;
+  }
+
   async #takeSlot(lane: Lane): Promise<void> {
     const queuedAt = now();
     const deadline = (): number => this.#deadlineAfterProgress(lane.verdictAt - queuedAt);
-    if (!(await lane.window.take(deadline, this.#cancellation))) {
+    if (!(await lane.window.take(() => Math.max(deadline(), this.#end()), this.#cancellation))) {
       throw new UnreachableError("UNREACHABLE", lane.failure ?? "The gate's earlier calls have used up the time");
     }
     this.deadline = deadline();
   }
 
   #plan(words: Words, lane: Lane, blockMs: number, untried: number): Attempt {
-    const remainingMs = this.deadline - now();
+    const remainingMs = this.#end() - now();
     // The proxies that are still to be tried share the time. A command gets at least a third, as commits may be slow.
     const shareMs = (others: number): number =>
       Math.min(this.#attemptMs, Math.max(remainingMs / (others + 1), ROUND_TRIP_MAX_MS));

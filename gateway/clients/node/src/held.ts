@@ -1,6 +1,6 @@
 import type { Grant } from "./acquire.js";
 import { bytesOf, checkOffset, checkOptions, checkRange } from "./arguments.js";
-import { hasVerdict, InDoubtError, LockLostError, OffsetMismatchError } from "./errors.js";
+import { InDoubtError, LockLostError, OffsetMismatchError } from "./errors.js";
 import { Exchange } from "./exchange.js";
 import { Keeper } from "./keeper.js";
 import { renew } from "./lease.js";
@@ -230,21 +230,15 @@ export class HeldLock {
   /** Giving up a write in doubt loses the lock, so it is repeated while the lock is held, for up to one TTL. */
   async #store(words: Words, isAtMostOnce = false): Promise<void> {
     const { lease } = this.#grant;
-    const exchange = new Exchange(this.#pool, { isAtMostOnce });
     const end = now() + lease.ttlMs;
-    for (;;) {
-      try {
-        await exchange.send(words);
-        this.#mayHaveDelayedWrite ||= exchange.isInDoubt && words[0] !== "FG.DELETE";
-        return;
-      } catch (error) {
-        const isUnresolved = exchange.isInDoubt && hasVerdict(error, "UNREACHABLE");
-        if (!isUnresolved || isAtMostOnce || this.loss || now() >= end) {
-          throw this.#loseIfFatal(this.#failureOfWrite(error as Error, exchange.isInDoubt));
-        }
-      }
-      exchange.deadline = Math.min(now() + this.#pool.timeoutMs, lease.deadline, end);
+    const doubtDeadline = (): number => (this.loss ? 0 : Math.min(lease.deadline, end));
+    const exchange = new Exchange(this.#pool, { isAtMostOnce, doubtDeadline });
+    try {
+      await exchange.send(words);
+    } catch (error) {
+      throw this.#loseIfFatal(this.#failureOfWrite(error as Error, exchange.isInDoubt));
     }
+    this.#mayHaveDelayedWrite ||= exchange.isInDoubt && words[0] !== "FG.DELETE";
   }
 
   #failureOfWrite(cause: Error, isInDoubt: boolean): Error {

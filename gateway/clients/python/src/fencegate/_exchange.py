@@ -1,6 +1,7 @@
 """Commands and their repeats."""
 
 import logging
+from collections.abc import Callable
 from time import monotonic
 from typing import Any
 
@@ -29,6 +30,7 @@ class Exchange:
         self.sent_at = 0.0
         self.was_repeated = False
         self.in_doubt = False
+        self.doubt_deadline: Callable[[], float] = lambda: 0  # A command in doubt is repeated until then, if later.
         self._login_refusals = 0  # They add up over the repeats, so that a dead proxy hides no wrong secret.
         self._pool = pool
         self._attempt = attempt or pool.timeout / 3
@@ -57,7 +59,7 @@ class Exchange:
                 # The last attempt has little time, and its timeout must not hide why the others have failed.
                 if not (cause and error.message.endswith("cause=timeout")):
                     cause = error.message
-                if now + pause >= self.deadline:
+                if now + pause >= self._end():
                     raise Unreachable("UNREACHABLE", cause) from error
                 if now >= max(started_at + 3 * self._attempt, lane.next_warning_at):
                     lane.next_warning_at = now + _WARNING_INTERVAL
@@ -75,9 +77,12 @@ class Exchange:
         def deadline() -> float:
             return self.deadline + (0 if self.is_deadline_fixed else max(lane.verdict_at - queued_at, 0))
 
-        if not (yield from queue.acquire(deadline)):
+        if not (yield from queue.acquire(lambda: max(deadline(), self._end()))):
             raise Unreachable("UNREACHABLE", "The command was not sent, because earlier ones still await their replies")
         self.deadline = deadline()
+
+    def _end(self) -> float:
+        return max(self.deadline, self.doubt_deadline()) if self.in_doubt else self.deadline
 
     def _send_once(self, lane: Lane, request: bytes, block_ms: int) -> Operation[Any]:
         is_windowed = block_ms <= POLL_MS
@@ -90,7 +95,7 @@ class Exchange:
             while True:
                 self.sent_at = monotonic()
                 try:
-                    return (yield from self._pool.call(lane, request, self._attempt, block_ms / 1000, self.deadline))
+                    return (yield from self._pool.call(lane, request, self._attempt, block_ms / 1000, self._end()))
                 except Refused as refused:
                     refusals += 1
                     self._login_refusals += isinstance(refused.error, LoginRefused)

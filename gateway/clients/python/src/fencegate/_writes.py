@@ -57,18 +57,15 @@ def _write(lease: Lease, command: str, *arguments: Word, is_idempotent: bool = T
     """
     exchange = Exchange(lease.pool)
     end = monotonic() + lease.ttl
-    while True:
-        try:
-            yield from exchange.send(command, lease.ticket, *arguments, is_idempotent=is_idempotent)
-            return exchange.in_doubt
-        except FencegateError as error:
-            is_unresolved = exchange.in_doubt and error.verdict == "UNREACHABLE"
-            if not is_unresolved or lease.loss() or lease.closed.is_set or monotonic() >= end:
-                raise _on_failed(lease, error, exchange.in_doubt) from None
-        except Exception:
-            on_interrupted(lease)
-            raise
-        exchange.deadline = min(monotonic() + lease.pool.timeout, lease.deadline, end)
+    exchange.doubt_deadline = lambda: 0 if lease.loss() or lease.closed.is_set else min(lease.deadline, end)
+    try:
+        yield from exchange.send(command, lease.ticket, *arguments, is_idempotent=is_idempotent)
+    except FencegateError as error:
+        raise _on_failed(lease, error, exchange.in_doubt) from None
+    except Exception:
+        on_interrupted(lease)
+        raise
+    return exchange.in_doubt
 
 
 def _on_failed(lease: Lease, error: FencegateError, in_doubt: bool) -> FencegateError:
