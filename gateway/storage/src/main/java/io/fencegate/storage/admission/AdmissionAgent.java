@@ -63,6 +63,7 @@ public final class AdmissionAgent implements Agent {
     private final SessionLimits limits;
     private final LoginContext logins;
     private final LingeringCloser closer = new LingeringCloser();
+    private final DiscardedRequests discarded = new DiscardedRequests();
     private final NanoClock clock;
     private final CompletableFuture<Void> listening = new CompletableFuture<>();
     private volatile boolean isListenRequested;
@@ -121,10 +122,12 @@ public final class AdmissionAgent implements Agent {
         return invokeConductor()
                 + startListening()
                 + closeEnded()
+                + dropWaitingThatLeft()
                 + reserveSlots()
                 + pollAdmissions()
                 + startAdmissions()
                 + rejectSome()
+                + discarded.poll()
                 + closer.poll(clock.nanoTime());
     }
 
@@ -184,6 +187,26 @@ public final class AdmissionAgent implements Agent {
             subscriptionIds.addLong(
                     aeron.asyncAddSubscription(channel, group.requestsStreamId(), arrivals::add, inUse::onUnavailable));
         }
+    }
+
+    /** Clients give up and connect again. Admitting their old connections first would make the new ones late too. */
+    private int dropWaitingThatLeft() {
+        final int size = waiting.size();
+        for (int i = 0; i < size; i++) {
+            final Waiting next = waiting.remove();
+            if (hasLeft(next.image)) {
+                next.group.releaseSlot();
+                discarded.add(next.image);
+            } else {
+                waiting.add(next);
+            }
+        }
+        return size - waiting.size();
+    }
+
+    /** An image with unread requests stays open after its client has closed the stream. */
+    private static boolean hasLeft(final Image requests) {
+        return requests.isClosed() || requests.endOfStreamPosition() != Long.MAX_VALUE;
     }
 
     private int reserveSlots() {
@@ -309,7 +332,8 @@ public final class AdmissionAgent implements Agent {
     }
 
     private void reject(final Image requests, final String reason) {
-        if (requests.isClosed()) {
+        discarded.add(requests);
+        if (hasLeft(requests)) {
             return;
         }
         try {

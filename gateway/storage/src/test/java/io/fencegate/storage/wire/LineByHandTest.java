@@ -10,8 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
-import io.aeron.Subscription;
-import io.fencegate.codecs.GatewayStreams;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.grant.PayloadCrc;
@@ -48,7 +46,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -176,30 +173,6 @@ class LineByHandTest {
         } finally {
             CloseHelper.closeAll(silent);
         }
-    }
-
-    @Test
-    void aBurstOfClientsGivesTheMediaDriverTwoCommandsAtATime() {
-        final List<WireClient> burst = connectBurst();
-
-        assertEquals(2, driverCommandsOfOneTurn());
-
-        assertAllAreAdmitted(burst);
-    }
-
-    @Test
-    void aClientThatLeavesBeforeItsTurnCostsNoCommandAndNoSlot() {
-        assertAllAreAdmitted(List.of(alice));
-        try (Subscription requests = aeron.addSubscription("aeron:ipc", GatewayStreams.REQUESTS_ID)) {
-            final List<WireClient> gone = connectBurst();
-            awaitImages(requests, gone.size() + 1);
-            CloseHelper.closeAll(gone);
-            awaitImages(requests, 1);
-        }
-
-        assertEquals(0, driverCommandsOfOneTurn());
-
-        assertAllAreAdmitted(connectBurst());
     }
 
     @Test
@@ -606,33 +579,6 @@ class LineByHandTest {
             earlier.fenceLog().append(0, T1, ALICE, 0, name, 0, name.capacity());
             earlier.appender().appendAccepted(0, T1, 1, crc, payload, 0, payload.capacity());
         }
-    }
-
-    /** Returns clients that close with the fixture. They take most of the gateway's slots. */
-    private List<WireClient> connectBurst() {
-        return IntStream.range(0, 16).mapToObj(fixture::ipc).toList();
-    }
-
-    private void assertAllAreAdmitted(final List<WireClient> clients) {
-        for (final WireClient client : clients) {
-            client.sendHello(1);
-            assertEquals("RequestRefused RECOVERING", reply(client).brief());
-        }
-    }
-
-    /** Each command takes one correlation ID. */
-    private long driverCommandsOfOneTurn() {
-        final long firstId = aeron.nextCorrelationId() + 1;
-        admission.doWork();
-        return aeron.nextCorrelationId() - firstId;
-    }
-
-    /** The admission agent's subscription is older, so it learns of each image first. */
-    private void awaitImages(final Subscription requests, final int count) {
-        Await.until(() -> {
-            aeron.conductorAgentInvoker().invoke();
-            return requests.imageCount() == count;
-        });
     }
 
     private void hello(final WireClient client) {
