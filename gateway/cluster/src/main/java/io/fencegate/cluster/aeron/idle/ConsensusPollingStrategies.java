@@ -14,6 +14,7 @@ import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import io.fencegate.codecs.wakeup.Doorbell;
 import io.fencegate.codecs.wakeup.LocalDriver;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -94,13 +95,18 @@ abstract class ConsensusPollingStrategies implements NodeIdleStrategies {
                 .aeronDirectoryName(context.aeronDirectoryName())
                 .errorHandler(context.errorHandler())
                 .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
-                .awaitingIdleStrategy(new WorkCountIdleStrategy(workCount -> {
-                    driver.tryFlush();
-                    Thread.yield();
-                }))
+                .awaitingIdleStrategy(new DriverWait(driver))
                 .epochClock(context.epochClock())
                 .clientName(context.serviceName()));
         return context.aeron(aeron).ownsAeronClient(true);
+    }
+
+    /** Aeron asks for a component's strategy once it has created the client, and before the component's thread starts. */
+    final Supplier<IdleStrategy> withDriverWait(final Supplier<Aeron> client, final Supplier<IdleStrategy> strategy) {
+        return () -> {
+            new DriverWait(driver).installIn(client.get());
+            return strategy.get();
+        };
     }
 
     final IdleStrategy standBy(final ParkSignal signal, final long sleepMaxMs) {

@@ -40,7 +40,8 @@ abstract class SharedThreadStrategies extends ConsensusPollingStrategies {
         // Another member's request wakes only the consensus thread.
         final long archiveSleepMaxMs = hasPeers ? WakeIdleStrategy.SLEEP_MAX_MS : STANDBY_MS;
         return context.threadingMode(ArchiveThreadingMode.DEDICATED)
-                .idleStrategySupplier(() -> archiveIdleStrategy(archiveSignal, archiveSleepMaxMs))
+                .idleStrategySupplier(
+                        withDriverWait(context::aeron, () -> archiveIdleStrategy(archiveSignal, archiveSleepMaxMs)))
                 .replayerIdleStrategySupplier(() -> archiveIdleStrategy(replayerSignal, STANDBY_MS))
                 .recorderIdleStrategySupplier(recorder::newIdleStrategy)
                 .recorderThreadFactory(recorder.agent.threadFactory(context.threadFactory()));

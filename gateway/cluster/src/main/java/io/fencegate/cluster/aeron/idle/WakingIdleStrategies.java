@@ -100,7 +100,7 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
             }
             withTimeouts(idle).idle(workCount);
         });
-        return context.idleStrategySupplier(() -> decorator.apply(strategy));
+        return context.idleStrategySupplier(withDriverWait(context::aeron, () -> decorator.apply(strategy)));
     }
 
     @Override
@@ -124,7 +124,8 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
             wakeOthers();
             errors.onError(error);
         });
-        return context.archiveContext(archiveClientOfConsensus()).idleStrategySupplier(() -> decorator.apply(strategy));
+        return context.archiveContext(archiveClientOfConsensus())
+                .idleStrategySupplier(withDriverWait(context::aeron, () -> decorator.apply(strategy)));
     }
 
     private boolean isCanvassing(final ConsensusModule.Context context) {
