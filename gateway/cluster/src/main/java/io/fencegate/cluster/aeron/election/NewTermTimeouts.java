@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * Extends the leader timeout from the end of an election until the new term's first commit.
  *
  * <p>A new leader adds each client session's publication with a blocking call, and neither sends nor receives heartbeats
- * meanwhile. With enough sessions that takes longer than the timeout. Every leader is then deposed, and since a session
+ * meanwhile. With enough sessions or load that takes longer than the timeout. Every leader is then deposed, and since a session
  * expires only under a leader, the cluster never recovers.
  *
  * <p>A member also waits for its disk at the start of a term and during a snapshot. While this member's syncs are slow,
@@ -21,7 +21,8 @@ import java.util.concurrent.TimeUnit;
  * <p>After a resize, the members start their other components and take all clients back at once, in code that is not
  * compiled yet. An election would only repeat that work, so a founder's timeout is longer for its first 30 s.
  *
- * <p>{@link FailedJoins} extends it for a follower that has not managed to join a leader in time.
+ * <p>{@link FailedJoins} extends it for a follower that has not managed to join a leader in time, and {@link Stalls}
+ * for a member whose host is overloaded.
  *
  * <p>It relies on {@code SessionManager.prepareSessionsForNewTerm}. {@code ConsensusModuleAgent} keeps its timeout in a
  * final field, so this postpones the private times from which that counts. No upstream issue is known.
@@ -29,6 +30,9 @@ import java.util.concurrent.TimeUnit;
  * <p>Runs on the consensus thread, except for {@link #attach}.
  */
 public final class NewTermTimeouts {
+    /** On an overloaded host, the blocking calls for a few sessions take seconds. */
+    private static final long TERM_START_EXTENSION_MS = 10_000;
+
     /** A session takes a few milliseconds on an idle host. */
     private static final long EXTENSION_PER_SESSION_MS = 50;
 
@@ -40,9 +44,10 @@ public final class NewTermTimeouts {
     private final long configuredNs;
     private final long foundingEndMs;
     private final FailedJoins joins;
+    private final Stalls stalls;
     private volatile Agent agent;
     private boolean wasElecting;
-    private long sessionsExtensionNs;
+    private long termStartExtensionNs;
     private long termStartPosition;
     private long termStartMs;
 
@@ -74,6 +79,7 @@ public final class NewTermTimeouts {
         foundingEndMs = isFounding ? consensus.clusterClock().timeMillis() + FOUNDING_MS : Long.MIN_VALUE;
         configuredNs = consensus.leaderHeartbeatTimeoutNs();
         joins = new FailedJoins(configuredNs, consensus.clusterClock());
+        stalls = new Stalls(configuredNs, consensus.clusterClock());
     }
 
     /**
@@ -107,17 +113,18 @@ public final class NewTermTimeouts {
         }
         wasElecting = isElecting;
         joins.onDutyCycle(ElectionState.get(electionState));
-        final long loadExtensionNs = SYNCS_PER_TIMEOUT * slowSyncNs
-                + (nowMs < foundingEndMs ? FOUNDING_EXTENSION_NS : 0)
-                + joins.extensionNs();
+        stalls.onDutyCycle(ElectionState.get(electionState));
+        final long foundingNs = nowMs < foundingEndMs ? FOUNDING_EXTENSION_NS : 0;
+        final long loadExtensionNs =
+                Math.max(SYNCS_PER_TIMEOUT * slowSyncNs + foundingNs, stalls.extensionNs()) + joins.extensionNs();
         // Only an election reads the timeout from the context.
         consensus.leaderHeartbeatTimeoutNs(configuredNs + loadExtensionNs);
-        if (sessionsExtensionNs > 0 && (isElecting || hasTermCommitted() || hasExtendedTimeoutPassed(nowMs))) {
-            sessionsExtensionNs = 0;
+        if (termStartExtensionNs > 0 && (isElecting || hasTermCommitted() || hasExtendedTimeoutPassed(nowMs))) {
+            termStartExtensionNs = 0;
         }
         if (agent != null) {
             final boolean isFollower = consensus.clusterNodeRoleCounter().get() == Cluster.Role.FOLLOWER.code();
-            agent.extendTimeout(loadExtensionNs + sessionsExtensionNs, isFollower && !isElecting);
+            agent.extendTimeout(loadExtensionNs + termStartExtensionNs, isFollower && !isElecting);
         }
     }
 
@@ -125,15 +132,15 @@ public final class NewTermTimeouts {
         final RecordingLog.Entry term = consensus
                 .recordingLog()
                 .findTermEntry(consensus.leadershipTermIdCounter().get());
-        final long extensionMs = agent.sessions().size() * EXTENSION_PER_SESSION_MS;
-        sessionsExtensionNs = TimeUnit.MILLISECONDS.toNanos(extensionMs);
+        final long extensionMs = TERM_START_EXTENSION_MS + agent.sessions().size() * EXTENSION_PER_SESSION_MS;
+        termStartExtensionNs = TimeUnit.MILLISECONDS.toNanos(extensionMs);
         termStartPosition = term == null ? consensus.commitPositionCounter().get() : term.termBaseLogPosition;
         termStartMs = nowMs;
     }
 
     private boolean hasExtendedTimeoutPassed(final long nowMs) {
         return TimeUnit.MILLISECONDS.toNanos(nowMs - termStartMs)
-                > consensus.leaderHeartbeatTimeoutNs() + sessionsExtensionNs;
+                > consensus.leaderHeartbeatTimeoutNs() + termStartExtensionNs;
     }
 
     /** It is true at once for a member that rejoins a term, so that an idle cluster does not leave it extended. */

@@ -15,13 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long a leader or follower tolerates silence. */
 class NewTermTimeoutsTest {
     private static final int SESSIONS = 10;
-    private static final long SESSIONS_MS = 500;
-    private static final long SILENCE_MAX_MS = 10_000;
+    private static final long TERM_START_MS = 10_000 + SESSIONS * 50;
+    private static final long SILENCE_MAX_MS = 20_000;
 
     private ElectionFixture member;
     private NewTermTimeouts timeouts;
@@ -41,10 +42,10 @@ class NewTermTimeoutsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theSessionsTimeIsAddedToTheTimeout(final boolean leads) {
+    void aTermsStartMayTakeTenSecondsAndLongerForEachSession(final boolean leads) {
         beginTerm(leads);
 
-        assertEquals(LEADER_TIMEOUT_MS + SESSIONS_MS, toleratedSilenceMs());
+        assertEquals(LEADER_TIMEOUT_MS + TERM_START_MS, toleratedSilenceMs());
     }
 
     @ParameterizedTest
@@ -63,7 +64,7 @@ class NewTermTimeoutsTest {
         beginTerm(leads);
         assertEquals(
                 MILLISECONDS.toNanos(LEADER_TIMEOUT_MS + 1200), member.context().leaderHeartbeatTimeoutNs());
-        assertEquals(LEADER_TIMEOUT_MS + SESSIONS_MS + 1200, toleratedSilenceMs());
+        assertEquals(LEADER_TIMEOUT_MS + TERM_START_MS + 1200, toleratedSilenceMs());
 
         member.receiveHeartbeats();
         assertEquals(LEADER_TIMEOUT_MS + 1200, toleratedSilenceMs());
@@ -83,7 +84,7 @@ class NewTermTimeoutsTest {
         member.context().commitPositionCounter().set(64);
         assertEquals(LEADER_TIMEOUT_MS + 4000, toleratedSilenceMs());
 
-        member.advance(30_000);
+        run(ElectionState.CLOSED, 30_000);
         member.receiveHeartbeats();
         assertEquals(LEADER_TIMEOUT_MS, toleratedSilenceMs());
     }
@@ -108,12 +109,10 @@ class NewTermTimeoutsTest {
         endDutyCycle(ElectionState.INIT);
         endDutyCycle(ElectionState.CANVASS);
 
-        member.advance(LEADER_TIMEOUT_MS - 1);
-        endDutyCycle(ElectionState.CANVASS);
+        run(ElectionState.CANVASS, LEADER_TIMEOUT_MS - 1);
         assertEquals(2 * LEADER_TIMEOUT_MS, electionsTimeoutMs());
 
-        member.advance(1);
-        endDutyCycle(ElectionState.CANVASS);
+        run(ElectionState.CANVASS, 1);
         assertEquals(LEADER_TIMEOUT_MS, electionsTimeoutMs());
     }
 
@@ -135,10 +134,54 @@ class NewTermTimeoutsTest {
         assertEquals(factor * LEADER_TIMEOUT_MS, electionsTimeoutMs());
     }
 
+    @ParameterizedTest
+    @CsvSource({"199, 0", "200, 400", "450, 900", "600, 1200", "60000, 1200"})
+    void aStallAddsTwiceItsLengthUpToTwoTimeouts(final long cycleMs, final long extensionMs) {
+        stall(ElectionState.CLOSED, cycleMs);
+
+        assertEquals(LEADER_TIMEOUT_MS + extensionMs, electionsTimeoutMs());
+    }
+
+    @Test
+    void stallsAddUpToSevenTimeoutsAndDrainInSixTimesAsLong() {
+        for (int i = 0; i < 10; i++) {
+            stall(ElectionState.CLOSED, 400);
+        }
+        assertEquals(8 * LEADER_TIMEOUT_MS, electionsTimeoutMs());
+
+        run(ElectionState.CLOSED, 6 * 4 * LEADER_TIMEOUT_MS);
+        assertEquals(4 * LEADER_TIMEOUT_MS, electionsTimeoutMs());
+
+        run(ElectionState.CLOSED, 6 * 4 * LEADER_TIMEOUT_MS);
+        assertEquals(LEADER_TIMEOUT_MS, electionsTimeoutMs());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStalledMemberToleratesLongerSilence(final boolean leads) {
+        beginTerm(leads);
+        member.context().commitPositionCounter().set(64);
+        stall(ElectionState.CLOSED, 400);
+        member.receiveHeartbeats();
+
+        // The extension of 800 ms drains meanwhile, to 600 ms.
+        assertEquals(LEADER_TIMEOUT_MS + 600, toleratedSilenceMs(), 1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"INIT", "CANVASS"})
+    void aStallInAnElectionDelaysNoNominationButCountsForTheJoin(final ElectionState state) {
+        stall(state, 300);
+        assertEquals(LEADER_TIMEOUT_MS, electionsTimeoutMs());
+
+        endDutyCycle(ElectionState.FOLLOWER_LOG_AWAIT);
+        assertEquals(LEADER_TIMEOUT_MS + 600, electionsTimeoutMs());
+    }
+
     @Test
     void aHeartbeatExactlyOneExtensionLaterIsNoticed() {
         beginTerm(false);
-        member.advance(SESSIONS_MS);
+        run(ElectionState.CLOSED, TERM_START_MS);
         member.receiveHeartbeats();
         member.context().commitPositionCounter().set(64);
 
@@ -157,10 +200,23 @@ class NewTermTimeoutsTest {
         if (!leads) {
             member.follow();
         }
-        endDutyCycle(ElectionState.CANVASS);
-        member.advance(1000);
+        run(ElectionState.CANVASS, 1000);
         member.receiveHeartbeats();
         endDutyCycle(ElectionState.CLOSED);
+    }
+
+    /** Runs a duty cycle every millisecond. */
+    private void run(final ElectionState state, final long durationMs) {
+        for (long i = 0; i < durationMs; i++) {
+            member.advance(1);
+            endDutyCycle(state);
+        }
+    }
+
+    private void stall(final ElectionState state, final long cycleMs) {
+        endDutyCycle(state);
+        member.advance(cycleMs);
+        endDutyCycle(state);
     }
 
     private long electionsTimeoutMs() {
