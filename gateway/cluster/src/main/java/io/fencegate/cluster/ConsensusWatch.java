@@ -73,8 +73,8 @@ final class ConsensusWatch implements LongConsumer {
         }
         redirects.onDutyCycle();
         joins.onDutyCycle(electionState);
-        ballots.onDutyCycle(electionState, slowSyncNs);
         newTerms.onDutyCycle(electionState, slowSyncNs, nowMs);
+        ballots.onDutyCycle(electionState, slowSyncNs, newTerms.overloadNs());
         candidacy.onDutyCycle(electionState, slowSyncNs > 0, nowMs);
     }
 }

@@ -37,6 +37,7 @@ public final class ElectionFixture implements AutoCloseable {
     public static final long ELECTION_TIMEOUT_MS = 250;
     public static final long LEADER_TIMEOUT_MS = 600;
 
+    private static final long HEARTBEAT_INTERVAL_MS = 100;
     private static final long LEADER_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(LEADER_TIMEOUT_MS);
     private static final int COUNTERS_MAX = 8;
 
@@ -70,6 +71,7 @@ public final class ElectionFixture implements AutoCloseable {
                 .appVersionValidator(AppVersionValidator.SEMANTIC_VERSIONING_VALIDATOR)
                 .electionStateCounter(newCounter())
                 .leaderHeartbeatTimeoutNs(LEADER_TIMEOUT_NS)
+                .leaderHeartbeatIntervalNs(TimeUnit.MILLISECONDS.toNanos(HEARTBEAT_INTERVAL_MS))
                 .clusterNodeRoleCounter(newCounter())
                 .leadershipTermIdCounter(newCounter())
                 .electionCounter(newCounter())

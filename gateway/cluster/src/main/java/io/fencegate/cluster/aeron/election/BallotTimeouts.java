@@ -15,6 +15,9 @@ import java.util.concurrent.TimeUnit;
  * <p>A candidate and then its voters sync the vote within that timeout. It therefore grows by three of this member's
  * syncs if those are slow, and doubles when ballots keep failing, which covers a slow voter.
  *
+ * <p>On an overloaded host a vote takes several slots to arrive, so all members would nominate themselves. Ballots and
+ * slots therefore grow with the leader timeout.
+ *
  * <p>Aeron times a voter from its first vote, even if it then votes in a later term. The time between the votes is added.
  *
  * <p>It relies on {@code Election.candidateBallot}, {@code Election.followerBallot} and {@code Election.onRequestVote}.
@@ -27,6 +30,9 @@ public final class BallotTimeouts {
 
     /** {@link NominationDelays} takes a fifth of this for a slot, in which a candidate must have synced its vote. */
     private static final int SYNCS_PER_CANVASS = 8;
+
+    /** A ballot grows by this part of what an overload adds to the leader timeout. */
+    private static final int OVERLOAD_DIVISOR = 6;
 
     /** A split vote is no sign of a slow disk. */
     private static final int BALLOTS_BEFORE_DOUBLING = 2;
@@ -53,8 +59,13 @@ public final class BallotTimeouts {
         candidateTimeoutNs = consensus.electionTimeoutNs();
     }
 
-    /** Called at the end of each duty cycle, with the duration of a sync if the disk is slow, and otherwise 0. */
-    public void onDutyCycle(final long electionState, final long slowSyncNs) {
+    /**
+     * Called at the end of each duty cycle.
+     *
+     * @param slowSyncNs the duration of a sync if the disk is slow, and otherwise 0
+     * @param overloadNs see {@link NewTermTimeouts#overloadNs()}
+     */
+    public void onDutyCycle(final long electionState, final long slowSyncNs, final long overloadNs) {
         final boolean isCandidate = electionState == ElectionState.CANDIDATE_BALLOT.code();
         final boolean isVoter = electionState == ElectionState.FOLLOWER_BALLOT.code();
         if (electionState == ElectionState.CLOSED.code()) {
@@ -65,7 +76,9 @@ public final class BallotTimeouts {
         wasCandidate = isCandidate;
         final int doublings = isCandidate || isVoter ? Math.max(0, ballots - BALLOTS_BEFORE_DOUBLING) : 0;
         final int syncs = electionState == ElectionState.CANVASS.code() ? SYNCS_PER_CANVASS : SYNCS_PER_BALLOT;
-        final long timeoutNs = (candidateTimeoutNs << doublings) + syncs * slowSyncNs;
+        final long timeoutNs =
+                Math.max(candidateTimeoutNs << doublings, candidateTimeoutNs + overloadNs / OVERLOAD_DIVISOR)
+                        + syncs * slowSyncNs;
         consensus.electionTimeoutNs(isVoter ? 2 * timeoutNs + trackVotes() : timeoutNs);
         wasVoter = isVoter;
     }

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * compiled yet. An election would only repeat that work, so a founder's timeout is longer for its first 30 s.
  *
  * <p>{@link FailedJoins} extends it for a follower that has not managed to join a leader in time, and {@link Stalls}
- * for a member whose host is overloaded.
+ * while hosts are overloaded.
  *
  * <p>It relies on {@code SessionManager.prepareSessionsForNewTerm}. {@code ConsensusModuleAgent} keeps its timeout in a
  * final field, so this postpones the private times from which that counts. No upstream issue is known.
@@ -47,6 +47,7 @@ public final class NewTermTimeouts {
     private final Stalls stalls;
     private volatile Agent agent;
     private boolean wasElecting;
+    private long overloadNs;
     private long termStartExtensionNs;
     private long termStartPosition;
     private long termStartMs;
@@ -79,7 +80,7 @@ public final class NewTermTimeouts {
         foundingEndMs = isFounding ? consensus.clusterClock().timeMillis() + FOUNDING_MS : Long.MIN_VALUE;
         configuredNs = consensus.leaderHeartbeatTimeoutNs();
         joins = new FailedJoins(configuredNs, consensus.clusterClock());
-        stalls = new Stalls(configuredNs, consensus.clusterClock());
+        stalls = new Stalls(configuredNs, consensus.leaderHeartbeatIntervalNs(), consensus.clusterClock());
     }
 
     /**
@@ -113,19 +114,29 @@ public final class NewTermTimeouts {
         }
         wasElecting = isElecting;
         joins.onDutyCycle(ElectionState.get(electionState));
-        stalls.onDutyCycle(ElectionState.get(electionState));
-        final long foundingNs = nowMs < foundingEndMs ? FOUNDING_EXTENSION_NS : 0;
-        final long loadExtensionNs =
-                Math.max(SYNCS_PER_TIMEOUT * slowSyncNs + foundingNs, stalls.extensionNs()) + joins.extensionNs();
+        final boolean isFollowing = agent != null
+                && !isElecting
+                && consensus.clusterNodeRoleCounter().get() == Cluster.Role.FOLLOWER.code();
+        // A new leader is silent while it takes over the sessions, whatever its load.
+        final boolean expectsHeartbeats = isFollowing && termStartExtensionNs == 0;
+        stalls.onDutyCycle(
+                ElectionState.get(electionState),
+                expectsHeartbeats ? agent.heartbeat().eventNs() : Stalls.NO_HEARTBEAT);
+        overloadNs = Math.max(nowMs < foundingEndMs ? FOUNDING_EXTENSION_NS : 0, stalls.extensionNs());
+        final long loadExtensionNs = SYNCS_PER_TIMEOUT * slowSyncNs + overloadNs + joins.extensionNs();
         // Only an election reads the timeout from the context.
         consensus.leaderHeartbeatTimeoutNs(configuredNs + loadExtensionNs);
         if (termStartExtensionNs > 0 && (isElecting || hasTermCommitted() || hasExtendedTimeoutPassed(nowMs))) {
             termStartExtensionNs = 0;
         }
         if (agent != null) {
-            final boolean isFollower = consensus.clusterNodeRoleCounter().get() == Cluster.Role.FOLLOWER.code();
-            agent.extendTimeout(loadExtensionNs + termStartExtensionNs, isFollower && !isElecting);
+            agent.extendTimeout(loadExtensionNs + termStartExtensionNs, isFollowing);
         }
+    }
+
+    /** Returns the part of the extension that is for a busy host. */
+    public long overloadNs() {
+        return overloadNs;
     }
 
     private void extend(final long nowMs) {

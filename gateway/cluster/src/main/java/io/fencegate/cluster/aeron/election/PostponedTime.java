@@ -22,15 +22,28 @@ final class PostponedTime {
         if (extensionNs == 0 && shiftNs == 0) {
             return;
         }
+        final long eventNs = eventNs();
+        // Some of Aeron's times are whole milliseconds, and a new one must differ from what is written here.
+        shiftNs = Math.max(0, extensionNs - 1);
+        writtenNs = eventNs + shiftNs;
         try {
-            final long foundNs = field.getLong(owner);
-            final long eventNs = foundNs == writtenNs ? foundNs - shiftNs : foundNs;
-            // Some of Aeron's times are whole milliseconds, and a new one must differ from what is written here.
-            shiftNs = Math.max(0, extensionNs - 1);
-            writtenNs = eventNs + shiftNs;
             field.setLong(owner, writtenNs);
         } catch (final IllegalAccessException impossible) {
-            throw new IllegalStateException("cannot use a field that was made accessible", impossible);
+            throw inaccessible(impossible);
         }
+    }
+
+    /** Returns the time of the last event, without any extension. */
+    long eventNs() {
+        try {
+            final long foundNs = field.getLong(owner);
+            return foundNs == writtenNs ? foundNs - shiftNs : foundNs;
+        } catch (final IllegalAccessException impossible) {
+            throw inaccessible(impossible);
+        }
+    }
+
+    private static IllegalStateException inaccessible(final IllegalAccessException cause) {
+        return new IllegalStateException("cannot use a field that was made accessible", cause);
     }
 }

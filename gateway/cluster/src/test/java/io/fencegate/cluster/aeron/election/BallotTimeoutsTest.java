@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The timeout that the consensus module reads in each state of an election. */
 class BallotTimeoutsTest {
@@ -20,8 +21,8 @@ class BallotTimeoutsTest {
             final ConsensusModule.Context consensus = member.context().electionTimeoutNs(250);
             final BallotTimeouts ballots = new BallotTimeouts(consensus);
             for (final ElectionState state : ElectionState.values()) {
-                ballots.onDutyCycle(state.code(), 0);
-                ballots.onDutyCycle(state.code(), 0);
+                ballots.onDutyCycle(state.code(), 0, 0);
+                ballots.onDutyCycle(state.code(), 0, 0);
                 assertEquals(
                         state == ElectionState.FOLLOWER_BALLOT ? 500 : 250, consensus.electionTimeoutNs(), state::name);
             }
@@ -95,9 +96,19 @@ class BallotTimeoutsTest {
     void aBallotHasTimeForSlowSyncs() {
         final ConsensusModule.Context consensus = new ConsensusModule.Context().electionTimeoutNs(250);
 
-        new BallotTimeouts(consensus).onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 700);
+        new BallotTimeouts(consensus).onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 700, 0);
 
         assertEquals(2350, consensus.electionTimeoutNs());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CANVASS", "CANDIDATE_BALLOT"})
+    void anOverloadLengthensBallotsAndNominationSlots(final ElectionState state) {
+        final ConsensusModule.Context consensus = new ConsensusModule.Context().electionTimeoutNs(250);
+
+        new BallotTimeouts(consensus).onDutyCycle(state.code(), 0, 4200);
+
+        assertEquals(250 + 700, consensus.electionTimeoutNs());
     }
 
     @Test
@@ -105,13 +116,13 @@ class BallotTimeoutsTest {
         final ConsensusModule.Context consensus = new ConsensusModule.Context().electionTimeoutNs(250);
         final BallotTimeouts ballots = new BallotTimeouts(consensus);
         for (final long expected : new long[] {250, 250, 500, 1000, 2000, 4000, 4000}) {
-            ballots.onDutyCycle(ElectionState.CANVASS.code(), 0);
-            ballots.onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 0);
+            ballots.onDutyCycle(ElectionState.CANVASS.code(), 0, 0);
+            ballots.onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 0, 0);
             assertEquals(expected, consensus.electionTimeoutNs());
         }
 
-        ballots.onDutyCycle(ElectionState.CLOSED.code(), 0);
-        ballots.onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 0);
+        ballots.onDutyCycle(ElectionState.CLOSED.code(), 0, 0);
+        ballots.onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 0, 0);
         assertEquals(250, consensus.electionTimeoutNs());
     }
 
@@ -121,9 +132,9 @@ class BallotTimeoutsTest {
             final ConsensusModule.Context consensus = member.context().electionTimeoutNs(250);
             final BallotTimeouts ballots = new BallotTimeouts(consensus);
             for (int failed = 0; failed < 8; failed++) {
-                ballots.onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 0);
+                ballots.onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 0, 0);
                 final long ofCandidateNs = consensus.electionTimeoutNs();
-                ballots.onDutyCycle(ElectionState.FOLLOWER_BALLOT.code(), 0);
+                ballots.onDutyCycle(ElectionState.FOLLOWER_BALLOT.code(), 0, 0);
                 assertEquals(2 * ofCandidateNs, consensus.electionTimeoutNs(), "failed=" + failed);
             }
         }
@@ -131,6 +142,6 @@ class BallotTimeoutsTest {
 
     private static Runnable adjustmentOf(final ElectionFixture member) {
         final BallotTimeouts ballots = new BallotTimeouts(member.context());
-        return () -> ballots.onDutyCycle(member.state().code(), 0);
+        return () -> ballots.onDutyCycle(member.state().code(), 0, 0);
     }
 }

@@ -69,8 +69,7 @@ class NewTermTimeoutsTest {
         member.receiveHeartbeats();
         assertEquals(LEADER_TIMEOUT_MS + 1200, toleratedSilenceMs());
 
-        member.receiveHeartbeats();
-        endDutyCycle(ElectionState.CLOSED);
+        runWithHeartbeats(10_000);
         syncMs = 0;
         assertEquals(LEADER_TIMEOUT_MS, toleratedSilenceMs());
     }
@@ -84,8 +83,7 @@ class NewTermTimeoutsTest {
         member.context().commitPositionCounter().set(64);
         assertEquals(LEADER_TIMEOUT_MS + 4000, toleratedSilenceMs());
 
-        run(ElectionState.CLOSED, 30_000);
-        member.receiveHeartbeats();
+        runWithHeartbeats(30_000);
         assertEquals(LEADER_TIMEOUT_MS, toleratedSilenceMs());
     }
 
@@ -156,11 +154,10 @@ class NewTermTimeoutsTest {
         assertEquals(LEADER_TIMEOUT_MS, electionsTimeoutMs());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aStalledMemberToleratesLongerSilence(final boolean leads) {
-        beginTerm(leads);
-        member.context().commitPositionCounter().set(64);
+    @Test
+    void aLeaderThatHasStalledToleratesLongerSilence() {
+        beginTerm(true);
+        commit();
         stall(ElectionState.CLOSED, 400);
         member.receiveHeartbeats();
 
@@ -169,13 +166,40 @@ class NewTermTimeoutsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"INIT", "CANVASS"})
-    void aStallInAnElectionDelaysNoNominationButCountsForTheJoin(final ElectionState state) {
-        stall(state, 300);
-        assertEquals(LEADER_TIMEOUT_MS, electionsTimeoutMs());
+    @CsvSource({"299, 0", "400, 600"})
+    void soDoesAFollowerAfterALateHeartbeat(final long gapMs, final long extensionMs) {
+        beginTerm(false);
+        commit();
+        run(ElectionState.CLOSED, gapMs);
+        member.receiveHeartbeats();
 
-        endDutyCycle(ElectionState.FOLLOWER_LOG_AWAIT);
+        assertEquals(LEADER_TIMEOUT_MS + extensionMs, toleratedSilenceMs(), 1);
+    }
+
+    @Test
+    void aNewLeadersFirstHeartbeatIsNeverLate() {
+        beginTerm(false);
+        run(ElectionState.CLOSED, 2000);
+        member.receiveHeartbeats();
+        commit();
+
+        assertEquals(LEADER_TIMEOUT_MS, toleratedSilenceMs());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FOLLOWER_LOG_AWAIT", "CANVASS"})
+    void aStallAtTheStartOfAnElectionCountsOnlyAfterTheFirstBallot(final ElectionState afterBallot) {
+        endDutyCycle(ElectionState.CLOSED);
+        member.advance(300);
+        endDutyCycle(ElectionState.CANVASS);
+        endDutyCycle(ElectionState.NOMINATE);
+        endDutyCycle(ElectionState.FOLLOWER_BALLOT);
+        assertEquals(LEADER_TIMEOUT_MS, electionsTimeoutMs());
+        assertEquals(0, timeouts.overloadNs());
+
+        endDutyCycle(afterBallot);
         assertEquals(LEADER_TIMEOUT_MS + 600, electionsTimeoutMs());
+        assertEquals(MILLISECONDS.toNanos(600), timeouts.overloadNs());
     }
 
     @Test
@@ -205,12 +229,25 @@ class NewTermTimeoutsTest {
         endDutyCycle(ElectionState.CLOSED);
     }
 
+    private void commit() {
+        member.context().commitPositionCounter().set(64);
+        endDutyCycle(ElectionState.CLOSED);
+    }
+
     /** Runs a duty cycle every millisecond. */
     private void run(final ElectionState state, final long durationMs) {
         for (long i = 0; i < durationMs; i++) {
             member.advance(1);
             endDutyCycle(state);
         }
+    }
+
+    private void runWithHeartbeats(final long durationMs) {
+        for (long passedMs = 0; passedMs < durationMs; passedMs += 100) {
+            run(ElectionState.CLOSED, 100);
+            member.receiveHeartbeats();
+        }
+        endDutyCycle(ElectionState.CLOSED);
     }
 
     private void stall(final ElectionState state, final long cycleMs) {
