@@ -10,7 +10,6 @@ import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.replay.ReplayBounds;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
@@ -26,8 +25,6 @@ import org.agrona.DirectBuffer;
  * <p>The service thread, except for the methods of {@link ReplayBounds} and {@link LeaderStatus}.
  */
 final class LeaderRole implements ReplayBounds, LeaderStatus {
-    private static final long OPEN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-
     private final MemberContext context;
     private final Replica replica;
     private final Consumer<String> progress;
@@ -56,7 +53,8 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
         final long leadingTerm =
                 cluster.role() == Cluster.Role.LEADER ? context.quorum().leadingTerm() : QuorumTracker.NO_TERM;
         // A session can be closed while it connects, and is then never opened.
-        final boolean isStuck = session != null && leadership == null && nowNs - sessionStartNs > OPEN_TIMEOUT_NS;
+        final boolean isStuck =
+                session != null && leadership == null && nowNs - sessionStartNs > LogSession.OPEN_TIMEOUT_NS;
         if (leadingTerm != term || isStuck || session != null && session.isLost()) {
             resign();
             term = leadingTerm;

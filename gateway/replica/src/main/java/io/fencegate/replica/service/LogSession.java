@@ -21,8 +21,10 @@ import org.agrona.concurrent.NoOpIdleStrategy;
  * <p>The service thread; never waits.
  */
 final class LogSession implements LogOutput, AutoCloseable {
+    /** IPC loses nothing, so a slow handshake means a busy host, where the next attempt would be as slow. */
+    static final long OPEN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final long term;
     private AeronCluster.AsyncConnect connecting;
@@ -38,7 +40,7 @@ final class LogSession implements LogOutput, AutoCloseable {
                 .ingressChannel("aeron:ipc?term-length=1m")
                 .egressChannel("aeron:ipc?term-length=64k")
                 .credentialsSupplier(credentials)
-                .messageTimeoutNs(CONNECT_TIMEOUT_NS)
+                .messageTimeoutNs(OPEN_TIMEOUT_NS)
                 .idleStrategy(NoOpIdleStrategy.INSTANCE));
     }
 
