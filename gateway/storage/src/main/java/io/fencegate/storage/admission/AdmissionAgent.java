@@ -196,7 +196,7 @@ public final class AdmissionAgent implements Agent {
             final Waiting next = waiting.remove();
             if (hasLeft(next.image)) {
                 next.group.releaseSlot();
-                discarded.add(next.image);
+                rejections.add(new Rejection(next.image, "the client has left"));
             } else {
                 waiting.add(next);
             }
@@ -267,11 +267,13 @@ public final class AdmissionAgent implements Agent {
     }
 
     private PendingClient startAdmission(final ClientGroup group, final Image image) {
-        final boolean isIpcClient =
-                Endpoints.IPC_REQUESTS.equals(image.subscription().channel());
-        final String channel = endpoints.responsesChannel(isIpcClient, image.correlationId())
+        final String channel = endpoints.responsesChannel(isIpc(image), image.correlationId())
                 + Endpoints.localMtuOption(image.sourceIdentity());
         return new PendingClient(aeron, group, image, channel, clock.nanoTime() + limits.answerTimeoutNs(), logins);
+    }
+
+    private static boolean isIpc(final Image requests) {
+        return Endpoints.IPC_REQUESTS.equals(requests.subscription().channel());
     }
 
     private int pollAdmissions() {
@@ -332,9 +334,15 @@ public final class AdmissionAgent implements Agent {
     }
 
     private void reject(final Image requests, final String reason) {
-        discarded.add(requests);
-        if (hasLeft(requests)) {
+        if (requests.isClosed()) {
             return;
+        }
+        // A rejection frees an IPC image, but a UDP image only stops growing.
+        if (!isIpc(requests)) {
+            discarded.add(requests);
+            if (hasLeft(requests)) {
+                return;
+            }
         }
         try {
             requests.reject(reason);

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import org.agrona.collections.ArrayListUtil;
 
 /**
- * Skips the requests of clients that are not served, until their images close.
+ * Skips the requests of UDP clients that are not served, until their images close.
  *
  * <p>The media driver keeps an image until its subscriber has read all of it, even a rejected one whose client is gone.
  * Each would hold its log and its counters for as long as the gateway runs.
@@ -28,10 +28,14 @@ final class DiscardedRequests {
         int work = 0;
         for (int i = images.size() - 1; i >= 0; i--) {
             final Image requests = images.get(i);
-            if (requests.isClosed()) {
+            try {
+                work += requests.blockPoll(SKIP, requests.termBufferLength()) > 0 ? 1 : 0;
+                if (requests.isClosed()) {
+                    ArrayListUtil.fastUnorderedRemove(images, i);
+                }
+            } catch (final IndexOutOfBoundsException falseFrameLength) {
+                // The rest cannot be read. Only a media driver that does not validate datagrams stores such a frame.
                 ArrayListUtil.fastUnorderedRemove(images, i);
-            } else if (requests.blockPoll(SKIP, requests.termBufferLength()) > 0) {
-                work++;
             }
         }
         return work;

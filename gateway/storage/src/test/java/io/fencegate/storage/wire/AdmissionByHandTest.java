@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
+import io.aeron.Image;
 import io.aeron.Subscription;
+import io.aeron.logbuffer.BufferClaim;
 import io.fencegate.codecs.GatewayStreams;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.storage.admission.AdmissionAgent;
@@ -23,9 +25,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.agrona.CloseHelper;
-import org.agrona.collections.MutableInteger;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.status.CountersReader;
@@ -34,6 +37,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The admission agent, turn by turn on the test's thread: what bursts of clients cost the media driver. */
 @Tag("system")
@@ -107,22 +112,45 @@ class AdmissionByHandTest {
         assertAllAreAdmitted(connectBurst());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void clientsThatSendHelloAndLeaveWhileTheyWaitAreFreedAndNotAdmitted(final boolean isUdp) {
+        // With Alice, it takes the first turn's admissions.
+        final WireClient bob = fixture.ipc(BOB);
+        fixture.isUdp = isUdp;
+        final List<WireClient> gone =
+                IntStream.range(0, 8).mapToObj(fixture::client).toList();
+        sendAndLeave(gone, client -> client.sendHello(1));
+
+        Await.until("their images to be read or closed", () -> {
+            turn();
+            return gone.stream().noneMatch(this::hasUnreadHello);
+        });
+
+        assertAllAreAdmitted(List.of(alice, bob));
+        assertEquals(
+                2,
+                countersOf(AeronCounters.DRIVER_PUBLISHER_LIMIT_TYPE_ID, " " + GatewayStreams.ANSWERS_ID + " ")
+                        .count());
+    }
+
     @Test
-    void aClientThatSendsHelloAndLeavesWhileItWaitsIsNotAdmitted() {
-        final List<WireClient> gone = connectBurst();
-        for (final WireClient client : gone) {
-            client.sendHello(1);
-            client.close();
-        }
-        // The driver takes commands in order, so its response to this one follows the closes.
-        fixture.ipc(BOB).close();
-        admission.doWork();
+    void aFalseFrameLengthOfAClientThatHasLeftStopsNothing() {
+        final WireClient bob = fixture.ipc(BOB);
+        final WireClient broken = fixture.ipc(1);
+        sendAndLeave(List.of(broken), client -> {
+            final BufferClaim claim = new BufferClaim();
+            Await.until(() -> client.requests.tryClaim(32, claim) > 0);
+            claim.commit();
+            claim.buffer().putInt(0, Integer.MAX_VALUE);
+        });
 
-        admission.doWork();
+        Await.until("its image to be closed", () -> {
+            turn();
+            return !hasUnreadHello(broken);
+        });
 
-        assertEquals(1, gone.stream().filter(this::hasUnreadHello).count(), "the first one's admission has begun");
-        assertEquals(0, driverCommandsOfOneTurn());
-        assertAllAreAdmitted(connectBurst());
+        assertAllAreAdmitted(List.of(alice, bob));
     }
 
     @Test
@@ -137,8 +165,7 @@ class AdmissionByHandTest {
     void aRejectedUdpClientLeavesNothingUnreadThatWouldKeepItsImage() {
         takeAllSlots();
         final WireClient rejected = fixture.udp(BOB);
-        final String channel = "aeron:udp?sparse=true|endpoint=" + fixture.udpRequests;
-        try (Subscription witness = fixture.aeron.addSubscription(channel, GatewayStreams.REQUESTS_ID)) {
+        try (Subscription witness = fixture.aeron.addSubscription(udpChannel(), GatewayStreams.REQUESTS_ID)) {
             rejected.sendHello(1);
             Await.until(() -> witness.poll((buffer, offset, length, header) -> {}, 1) > 0);
         }
@@ -154,17 +181,42 @@ class AdmissionByHandTest {
         IntStream.range(1, AdmissionAgent.channelsMax(fixture.limits)).forEach(fixture::ipc);
     }
 
+    /** Returns once the gateway's images show the end of each client's stream. */
+    private void sendAndLeave(final List<WireClient> clients, final Consumer<WireClient> send) {
+        final String channel = fixture.isUdp ? udpChannel() : "aeron:ipc";
+        try (Subscription witness = fixture.aeron.addSubscription(channel, GatewayStreams.REQUESTS_ID)) {
+            for (final WireClient client : clients) {
+                final int sessionId = client.requests.sessionId();
+                Await.until(() -> witness.imageBySessionId(sessionId) != null);
+                final Image image = witness.imageBySessionId(sessionId);
+                send.accept(client);
+                client.close();
+                Await.until(() -> image.endOfStreamPosition() != Long.MAX_VALUE);
+            }
+        }
+    }
+
+    private String udpChannel() {
+        return "aeron:udp?sparse=true|endpoint=" + fixture.udpRequests;
+    }
+
     /** Returns whether a subscriber is still at the start of the client's requests. */
     private boolean hasUnreadHello(final WireClient client) {
-        final CountersReader counters = aeron.countersReader();
         final String stream = " " + client.requests.sessionId() + " " + GatewayStreams.REQUESTS_ID + " ";
-        final MutableInteger unread = new MutableInteger();
+        return countersOf(AeronCounters.DRIVER_SUBSCRIBER_POSITION_TYPE_ID, stream)
+                .anyMatch(position -> position == 0);
+    }
+
+    /** Returns the values of the driver's counters of a type whose labels contain a text. */
+    private LongStream countersOf(final int typeId, final String text) {
+        final CountersReader counters = aeron.countersReader();
+        final LongStream.Builder values = LongStream.builder();
         counters.forEach((value, id, label) -> {
-            final boolean isSubscriber =
-                    counters.getCounterTypeId(id) == AeronCounters.DRIVER_SUBSCRIBER_POSITION_TYPE_ID;
-            unread.addAndGet(isSubscriber && label.contains(stream) && value == 0 ? 1 : 0);
+            if (counters.getCounterTypeId(id) == typeId && label.contains(text)) {
+                values.add(value);
+            }
         });
-        return unread.get() > 0;
+        return values.build();
     }
 
     /** Returns clients that close with the fixture. They take most of the gateway's slots. */
