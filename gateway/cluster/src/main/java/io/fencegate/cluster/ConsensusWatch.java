@@ -59,6 +59,7 @@ final class ConsensusWatch implements LongConsumer {
     /** Called by the launching thread, once the node will close the module if this fails. */
     void attach(final ConsensusModule module) {
         newTerms.attach(module);
+        ballots.attach(module);
         redirects.attach(module);
     }
 

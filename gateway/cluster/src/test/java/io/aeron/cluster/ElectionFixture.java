@@ -177,6 +177,11 @@ public final class ElectionFixture implements AutoCloseable {
         election.doWork(context.clusterClock().timeNanos());
     }
 
+    /** Delivers member 1's vote for this member in term 1. */
+    public void receiveVote() {
+        election.onVote(0, 0, 1, 0, 1, true);
+    }
+
     /** Delivers member 1's request for a vote in term 1. */
     public void requestVote() {
         requestVote(1, 0);

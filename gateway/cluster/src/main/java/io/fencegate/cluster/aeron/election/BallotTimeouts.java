@@ -1,5 +1,6 @@
 package io.fencegate.cluster.aeron.election;
 
+import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.NodeStateFile;
@@ -16,7 +17,8 @@ import java.util.concurrent.TimeUnit;
  * syncs if those are slow, and doubles when ballots keep failing, which covers a slow voter.
  *
  * <p>On an overloaded host a vote takes several slots to arrive, so all members would nominate themselves. Ballots and
- * slots therefore grow with the leader timeout.
+ * slots therefore grow with the leader timeout. A candidate with a majority does not use that time, because its voters
+ * may not be overloaded.
  *
  * <p>Aeron times a voter from its first vote, even if it then votes in a later term. The time between the votes is added.
  *
@@ -44,6 +46,7 @@ public final class BallotTimeouts {
 
     private final ConsensusModule.Context consensus;
     private final long candidateTimeoutNs;
+    private volatile ClusterMember[] members = {};
     private boolean wasCandidate;
     private int ballots;
     private boolean wasVoter;
@@ -57,6 +60,11 @@ public final class BallotTimeouts {
     public BallotTimeouts(final ConsensusModule.Context consensus) {
         this.consensus = consensus;
         candidateTimeoutNs = consensus.electionTimeoutNs();
+    }
+
+    /** Lets it count the votes. Called by the launching thread. */
+    public void attach(final ConsensusModule module) {
+        members = new AgentFields(module).members();
     }
 
     /**
@@ -76,11 +84,18 @@ public final class BallotTimeouts {
         wasCandidate = isCandidate;
         final int doublings = isCandidate || isVoter ? Math.max(0, ballots - BALLOTS_BEFORE_DOUBLING) : 0;
         final int syncs = electionState == ElectionState.CANVASS.code() ? SYNCS_PER_CANVASS : SYNCS_PER_BALLOT;
+        final long extensionNs = isCandidate && overloadNs > 0 && hasWon() ? 0 : overloadNs / OVERLOAD_DIVISOR;
         final long timeoutNs =
-                Math.max(candidateTimeoutNs << doublings, candidateTimeoutNs + overloadNs / OVERLOAD_DIVISOR)
-                        + syncs * slowSyncNs;
+                Math.max(candidateTimeoutNs << doublings, candidateTimeoutNs + extensionNs) + syncs * slowSyncNs;
         consensus.electionTimeoutNs(isVoter ? 2 * timeoutNs + trackVotes() : timeoutNs);
         wasVoter = isVoter;
+    }
+
+    private boolean hasWon() {
+        final ClusterMember[] voters = members;
+        return voters.length > 0
+                && ClusterMember.isQuorumLeader(
+                        voters, consensus.nodeStateFile().candidateTerm().candidateTermId());
     }
 
     /**

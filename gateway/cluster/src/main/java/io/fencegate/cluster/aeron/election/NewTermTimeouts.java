@@ -4,7 +4,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.Cluster;
-import java.lang.reflect.Field;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 
@@ -89,21 +89,12 @@ public final class NewTermTimeouts {
      * @throws IllegalStateException if this version of Aeron has other fields
      */
     public void attach(final ConsensusModule module) {
-        try {
-            final Object instance = read(module, "conductor");
-            final Object[] members = (Object[]) read(instance, "activeMembers");
-            final PostponedTime[] reports = new PostponedTime[members.length];
-            for (int i = 0; i < members.length; i++) {
-                reports[i] = time(members[i], "timeOfLastAppendPositionNs");
-            }
-            agent = new Agent(
-                    time(instance, "timeOfLastLogUpdateNs"),
-                    time(instance, "timeOfLastAppendPositionUpdateNs"),
-                    reports,
-                    (Collection<?>) read(read(instance, "sessionManager"), "sessions"));
-        } catch (final ReflectiveOperationException changed) {
-            throw new IllegalStateException("this version of aeron-cluster is not supported: " + changed, changed);
-        }
+        final AgentFields fields = new AgentFields(module);
+        agent = new Agent(
+                fields.time("timeOfLastLogUpdateNs"),
+                fields.time("timeOfLastAppendPositionUpdateNs"),
+                Arrays.stream(fields.members()).map(AgentFields::lastReportOf).toArray(PostponedTime[]::new),
+                fields.sessions());
     }
 
     /** Called at the end of each duty cycle, with the duration of a sync if the disk is slow, and otherwise 0. */
@@ -157,19 +148,5 @@ public final class NewTermTimeouts {
     /** It is true at once for a member that rejoins a term, so that an idle cluster does not leave it extended. */
     private boolean hasTermCommitted() {
         return consensus.commitPositionCounter().get() > termStartPosition;
-    }
-
-    private static PostponedTime time(final Object owner, final String name) throws NoSuchFieldException {
-        return new PostponedTime(owner, field(owner, name));
-    }
-
-    private static Object read(final Object owner, final String name) throws ReflectiveOperationException {
-        return field(owner, name).get(owner);
-    }
-
-    private static Field field(final Object owner, final String name) throws NoSuchFieldException {
-        final Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
     }
 }

@@ -2,6 +2,7 @@ package io.fencegate.cluster.aeron.election;
 
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusterClock;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Extends the leader timeout after signs of an overload, to which an election would only add. A follower takes late
@@ -18,7 +19,7 @@ final class Stalls {
     /** A duty cycle has stalled if it takes this part of the leader timeout. */
     private static final int CYCLE_DIVISOR = 3;
 
-    private static final int TIMEOUTS_MAX = 7;
+    private static final long EXTENSION_MAX_NS = TimeUnit.SECONDS.toNanos(4);
 
     /** The extension shrinks by this part of the time that passes. */
     private static final int DRAIN_DIVISOR = 6;
@@ -44,7 +45,8 @@ final class Stalls {
     void onDutyCycle(final ElectionState state, final long heartbeatNs) {
         final long nowNs = clock.timeNanos();
         final long cycleNs = hasStarted ? nowNs - cycleEndNs : 0;
-        hasStarted = true;
+        // A starting member has long duty cycles on any host.
+        hasStarted |= state == ElectionState.CLOSED;
         cycleEndNs = nowNs;
         sumNs = Math.max(0, sumNs - cycleNs / DRAIN_DIVISOR);
         if (heartbeatNs == NO_HEARTBEAT || lastHeartbeatNs == NO_HEARTBEAT) {
@@ -66,7 +68,7 @@ final class Stalls {
 
     private void addIfAtLeast(final long durationNs, final long stallNs) {
         if (durationNs >= stallNs) {
-            sumNs = Math.min(sumNs + 2 * Math.min(durationNs, timeoutNs), TIMEOUTS_MAX * timeoutNs);
+            sumNs = Math.min(sumNs + 2 * Math.min(durationNs, timeoutNs), EXTENSION_MAX_NS);
         }
     }
 

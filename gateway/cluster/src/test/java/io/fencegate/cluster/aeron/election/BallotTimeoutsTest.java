@@ -7,6 +7,7 @@ import io.aeron.cluster.ElectionFixture;
 import io.aeron.cluster.ElectionState;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,28 @@ class BallotTimeoutsTest {
         new BallotTimeouts(consensus).onDutyCycle(state.code(), 0, 4200);
 
         assertEquals(250 + 700, consensus.electionTimeoutNs());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 950", "true, 250"})
+    void anOverloadedCandidateWaitsLongerOnlyForAMajority(
+            final boolean hasMajority, final long expectedMs, @TempDir final Path directory) throws IOException {
+        try (ElectionFixture member = new ElectionFixture(directory)) {
+            final BallotTimeouts ballots = new BallotTimeouts(member.context());
+            ballots.attach(member.module(0));
+            member.context().random(new NominationDelays(0, ElectionFixture.MEMBERS, () -> 0));
+            member.startElection();
+            member.completeCanvass();
+            member.timeIn(ElectionState.NOMINATE, () -> {});
+            if (hasMajority) {
+                member.receiveVote();
+            }
+
+            ballots.onDutyCycle(member.state().code(), 0, TimeUnit.MILLISECONDS.toNanos(4200));
+
+            assertEquals(
+                    TimeUnit.MILLISECONDS.toNanos(expectedMs), member.context().electionTimeoutNs());
+        }
     }
 
     @Test

@@ -141,16 +141,25 @@ class NewTermTimeoutsTest {
     }
 
     @Test
-    void stallsAddUpToSevenTimeoutsAndDrainInSixTimesAsLong() {
+    void stallsAddUpToFourSecondsAndDrainInSixTimesAsLong() {
         for (int i = 0; i < 10; i++) {
             stall(ElectionState.CLOSED, 400);
         }
-        assertEquals(8 * LEADER_TIMEOUT_MS, electionsTimeoutMs());
+        assertEquals(LEADER_TIMEOUT_MS + 4000, electionsTimeoutMs());
 
-        run(ElectionState.CLOSED, 6 * 4 * LEADER_TIMEOUT_MS);
-        assertEquals(4 * LEADER_TIMEOUT_MS, electionsTimeoutMs());
+        run(ElectionState.CLOSED, 6 * 3000);
+        assertEquals(LEADER_TIMEOUT_MS + 1000, electionsTimeoutMs());
 
-        run(ElectionState.CLOSED, 6 * 4 * LEADER_TIMEOUT_MS);
+        run(ElectionState.CLOSED, 6 * 1000);
+        assertEquals(LEADER_TIMEOUT_MS, electionsTimeoutMs());
+    }
+
+    @Test
+    void theLongDutyCyclesOfAStartAreNoStalls() {
+        stall(ElectionState.FOLLOWER_REPLAY, 2000);
+        member.advance(2000);
+        endDutyCycle(ElectionState.CLOSED);
+
         assertEquals(LEADER_TIMEOUT_MS, electionsTimeoutMs());
     }
 
