@@ -31,6 +31,17 @@ def outage_loses_only_locks_with_a_shorter_ttl(run: Run) -> None:
 
 
 @scenario
+def renewals_go_on_while_no_login_is_checked(run: Run) -> None:
+    (relay, client), name = run.relayed_client("&timeout=3s"), run.name
+    client.call("lock", name, ttl=2 * TTL)
+    relay.delays.update(dict.fromkeys((b"AUTH", b"FG.GET", b"FG.READ"), 60))
+    equal(client.error("last", name), "Unreachable")  # The gate has left its connections.
+    renewals = relay.commands[b"FG.RENEW"]
+    until(lambda: relay.commands[b"FG.RENEW"] > renewals + 4 or not client.call("is_held", name))
+    equal(client.call("is_held", name), True)
+
+
+@scenario
 def loss_that_only_the_next_command_shows(run: Run) -> None:
     (relay, client), name = run.relayed_client(), run.name
     for op, arguments in (("release", {}), ("extend", {"ttl": 60})):

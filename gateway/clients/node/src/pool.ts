@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Connection, type Endpoint } from "./connection.js";
 import { hasVerdict } from "./errors.js";
+import { FormerConnection } from "./former.js";
 import { BLOCK_MS, Lanes } from "./lanes.js";
 import { Login } from "./login.js";
 import { Proxies } from "./proxies.js";
@@ -21,6 +22,7 @@ export class Pool {
   readonly #login: Login | undefined;
   readonly #tls: Tls | undefined;
   readonly #open = new Set<Connection>();
+  readonly #former = new FormerConnection();
   readonly #proxies: Proxies;
   #route: Route;
   #isTryingSpares = false;
@@ -84,7 +86,8 @@ export class Pool {
   #newRoute(): Route {
     const onHosts = this.#proxies.onHosts.bind(this.#proxies);
     const { label } = this.#settings;
-    return new Route({ ...this.#endpointOf(this.#proxies.current), login: this.#login, label, onHosts }, this.#open);
+    const endpoint = { ...this.#endpointOf(this.#proxies.current), login: this.#login, label, onHosts };
+    return new Route(endpoint, this.#open, this.#former);
   }
 
   #endpointOf(host: Host): Endpoint {

@@ -1,6 +1,7 @@
 import type { Cancellation } from "./cancellation.js";
 import { Connection, type Endpoint } from "./connection.js";
 import { FencegateError, hasVerdict, LoginRefusedError, UnreachableError } from "./errors.js";
+import type { FormerConnection } from "./former.js";
 import type { Channel, Lane } from "./lanes.js";
 import type { Words } from "./resp.js";
 import { now } from "./runtime.js";
@@ -36,6 +37,7 @@ export class Route {
   constructor(
     private readonly endpoint: Endpoint,
     private readonly open: Set<Connection>,
+    private readonly former: FormerConnection,
   ) {}
 
   get isSerial(): boolean {
@@ -65,7 +67,14 @@ export class Route {
   async #connectAndSend(attempt: Attempt): Promise<unknown> {
     if (!this.#idle) {
       const connection = this.#sharedConnection(attempt.lane.channel);
-      await this.#observe(connection.ready(attempt.handshakeMs), connection, attempt);
+      const ready = this.#observe(connection.ready(attempt.handshakeMs), connection, attempt);
+      const renewal = await this.former.renewUntil(ready, attempt);
+      if (renewal) {
+        return renewal;
+      }
+      if (attempt.lane.channel === "leases" && !this.hasFailed) {
+        this.former.replace(undefined);
+      }
       if (connection.mode === "multiplexed") {
         return this.#sendOn(connection, attempt);
       }
@@ -183,7 +192,13 @@ export class Route {
   }
 
   #fail(): void {
+    const wasFailed = this.hasFailed;
     this.hasFailed = true;
+    const leases = this.#shared.get("leases");
+    if (leases?.mode === "multiplexed" && !leases.isClosed && !wasFailed) {
+      this.#shared.delete("leases");
+      this.former.replace(leases);
+    }
     for (const connection of [...this.#shared.values(), ...(this.#idle ?? [])]) {
       connection.drain();
     }

@@ -27,7 +27,7 @@ _IDLE_TIME = 60  # A connection that ends after this much silence was closed for
 _SLOW_BYTES_PER_SECOND = 64 * 1024
 _SENDING_TIME_MAX = 16
 _SPARE_DELAY = 0.25  # If the next proxy has not responded by then, the spares are tried beside it.
-_SPARE_POLL = 0.02
+_POLL = 0.02
 
 jitter = random.SystemRandom()  # It leaves the application's seeded generator alone.
 
@@ -90,6 +90,9 @@ class Pool:
         self._proxies = Proxies(settings.hosts)
         self._proxy = _Proxy(self._proxies.current)
         self._is_trying_spares = False
+        # The connection for leases that the gate has left. A new one needs a login, which overloaded servers may
+        # not check within a TTL. Until it is ready, renewals are also sent here.
+        self._former: Connection | None = None
 
     @property
     def proxy_count(self) -> int:
@@ -109,8 +112,10 @@ class Pool:
         try:
             value: Any = None
             if not connection.settled.is_set:
-                value = yield from _await_handshake(connection, attempt, deadline)
+                value = yield from _await_handshake(connection, attempt, deadline, self._send_on_former(lane, request))
             if value is None:
+                if self._former and lane.purpose == "leases" and proxy is self._proxy:
+                    self._replace_former(None)
                 lane.limit = lane.window if connection.is_multiplexed else _SERIAL_WINDOW
                 if is_shared and not connection.is_multiplexed:
                     proxy.is_serial = True
@@ -135,6 +140,16 @@ class Pool:
         finally:
             connection.users -= 1
             self._give_back(proxy, lane, connection)
+
+    def _send_on_former(self, lane: Lane, request: bytes) -> Reply | None:
+        if lane is self.lanes["FG.RENEW"] and self._former and not self._former.failure:
+            return self._former.send(request)
+        return None
+
+    def _replace_former(self, connection: Connection | None) -> None:
+        if self._former and not self._former.users:
+            self._former.close()
+        self._former = connection
 
     def _send_heartbeats(self, connection: Connection) -> Operation[None]:
         """Detects a silent proxy while all commands have long blocks."""
@@ -172,7 +187,7 @@ class Pool:
         return connection.silence() >= self.timeout / 3 + BLOCK_MS / 1000 + _sending_time(connection)
 
     def _give_back(self, proxy: _Proxy, lane: Lane, connection: Connection) -> None:
-        if connection.users or proxy.shared.get(lane.purpose) is connection:
+        if connection.users or connection in (proxy.shared.get(lane.purpose), self._former):
             return
         is_reusable = connection.settled.is_set and not (connection.failure or connection.is_busy)
         if is_reusable and proxy is self._proxy and len(proxy.idle) < _SERIAL_IDLE_MAX:
@@ -190,8 +205,10 @@ class Pool:
 
     def _move(self) -> None:
         proxy, self._proxy = self._proxy, _Proxy(self._proxies.current)
+        if (leases := proxy.shared.get("leases")) and leases.is_multiplexed and not leases.failure:
+            self._replace_former(leases)
         for connection in (*proxy.shared.values(), *proxy.idle):
-            if not connection.users:
+            if not connection.users and connection is not self._former:
                 connection.close()
         proxy.shared.clear()
 
@@ -208,7 +225,7 @@ class Pool:
                 probes = {spare: Connection(self._reactor, anonymous, spare) for spare in spares}
             end = monotonic() + self.timeout / 3
             while probes and monotonic() < end and not self._reactor.is_closed:
-                yield Event(), monotonic() + _SPARE_POLL
+                yield Event(), monotonic() + _POLL
                 for spare in [spare for spare, probe in probes.items() if probe.settled.is_set]:
                     probe = probes.pop(spare)
                     if not isinstance(probe.failure, Unreachable):
@@ -239,16 +256,19 @@ def _was_dropped(connection: Connection) -> bool:
     return connection.failure is not None and connection.failed_at - connection.received_at < _IDLE_TIME
 
 
-def _await_handshake(connection: Connection, attempt: float, deadline: float) -> Operation[FencegateError | None]:
+def _await_handshake(connection: Connection, attempt: float, deadline: float, other: Reply | None) -> Operation[Any]:
+    """Returns None once the connection is ready, or its failure. A success that `other` brings first ends the wait."""
     start = monotonic()
     while not connection.settled.is_set:
+        if other and other.is_set and not isinstance(other.value, FencegateError):
+            return other.value
         if connection.received_at > start:  # A handshake that makes progress may outlast the deadline.
             round_trip = min(connection.round_trip, _ROUND_TRIP_MAX)
             deadline = max(deadline, connection.received_at + 2 * round_trip + _ROUND_TRIP_MAX)
         end = max(min(max(start, connection.received_at) + attempt, deadline), start + _ATTEMPT_MIN)
         if monotonic() >= end:
             return Unreachable("UNREACHABLE", connection.describe("timeout"))
-        yield connection.settled, end
+        yield connection.settled, min(end, monotonic() + _POLL) if other and not other.is_set else end
     return connection.failure
 
 
