@@ -1,5 +1,6 @@
 """Scenarios in which the servers are out of reach, or a lock ends without its holder."""
 
+from client import Client
 from harness import TTL, Run, equal, heavy_scenario, scenario
 from servers import until
 
@@ -30,15 +31,54 @@ def outage_loses_only_locks_with_a_shorter_ttl(run: Run) -> None:
     assert int(client.call("lock", short)) > int(token)
 
 
+def check_lock_outlasts_its_ttl(run: Run, client: Client) -> None:
+    equal(run.client().error("lock", run.name, timeout=3 * TTL), "LockTaken")
+    equal(client.call("is_held", run.name), True)
+
+
 @scenario
 def renewals_go_on_while_no_login_is_checked(run: Run) -> None:
     (relay, client), name = run.relayed_client("&timeout=3s"), run.name
     client.call("lock", name, ttl=2 * TTL)
+    client.call("block", seconds=2 * TTL)  # Node's renewal thread logs in.
     relay.delays.update(dict.fromkeys((b"AUTH", b"FG.GET", b"FG.READ"), 60))
     equal(client.error("last", name), "Unreachable")  # The gate has left its connections.
-    renewals = relay.commands[b"FG.RENEW"]
-    until(lambda: relay.commands[b"FG.RENEW"] > renewals + 4 or not client.call("is_held", name))
+    check_lock_outlasts_its_ttl(run, client)
+    client.call("block", seconds=3 * TTL)
     equal(client.call("is_held", name), True)
+
+
+@scenario
+def renewals_go_on_while_logins_fail_quickly(run: Run) -> None:
+    (relay, client), name = run.relayed_client("&timeout=3s"), run.name
+    client.call("lock", name, ttl=2 * TTL)
+    relay.delays[b"FG.RENEW"] = 0.2
+    relay.losses = [b"AUTH"] * 1000
+    equal(client.error("last", name), "Unreachable")
+    check_lock_outlasts_its_ttl(run, client)
+
+
+@scenario
+def login_may_take_longer_than_the_ttl(run: Run) -> None:
+    (relay, client), name = run.relayed_client("&timeout=30s"), run.name
+    client.call("lock", name, ttl=2 * TTL)
+    client.call("write", name, payloads=["first"])
+    relay.delays.update(dict.fromkeys((b"AUTH", b"CLIENT", b"FG.MULTIPLEX"), 3 * TTL))
+    relay.losses = [b"FG.APPEND"]
+    equal(client.call("write", name, payloads=["second"]), 1)
+    until(lambda: relay.connections[0].is_closing())  # The former connection for leases.
+    equal(client.call("is_held", name), True)
+
+
+@scenario
+def gate_without_a_lock_keeps_no_former_connection(run: Run) -> None:
+    (relay, client), name = run.relayed_client("&timeout=3s"), run.name
+    client.call("lock", name)
+    relay.losses = [b"AUTH"] * 1000
+    equal(client.error("last", name), "Unreachable")
+    equal(relay.connections[0].is_closing(), False)
+    client.start("release", name)
+    until(lambda: relay.connections[0].is_closing())
 
 
 @scenario

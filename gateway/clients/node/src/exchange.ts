@@ -9,6 +9,7 @@ import {
   UnreachableError,
   UntrustedProxyError,
 } from "./errors.js";
+import { RenewalCopy } from "./former.js";
 import { type Lane, POLL_MS } from "./lanes.js";
 import type { Pool } from "./pool.js";
 import type { Words } from "./resp.js";
@@ -58,13 +59,14 @@ export class Exchange {
     const lane = this.pool.lanes.of(words[0]);
     const refusals: FencegateError[] = [];
     const warnAt = now() + 3 * this.#attemptMs;
+    const copy = words[0] === "FG.RENEW" ? new RenewalCopy(this.pool.former, words, this.deadline) : undefined;
     for (let failures = 0; ; failures++) {
       this.#cancellation.throwIfAborted();
       if (blockMs <= POLL_MS && !lane.window.tryTake()) {
         await this.#takeSlot(lane);
       }
       const untried = Math.max(this.pool.proxyCount - failures - 1, 0);
-      const attempt = this.#plan(blockMs > 0 ? [...words, "BLOCK", blockMs] : words, lane, blockMs, untried);
+      const attempt = this.#plan(blockMs > 0 ? [...words, "BLOCK", blockMs] : words, lane, blockMs, untried, copy);
       const pauseMs = this.#pauseAfter(failures);
       try {
         return (await this.#cancellation.race(this.#run(attempt))) as Reply;
@@ -112,7 +114,7 @@ export class Exchange {
     this.deadline = deadline();
   }
 
-  #plan(words: Words, lane: Lane, blockMs: number, untried: number): Attempt {
+  #plan(words: Words, lane: Lane, blockMs: number, untried: number, copy: RenewalCopy | undefined): Attempt {
     const remainingMs = this.#end() - now();
     // The proxies that are still to be tried share the time. A command gets at least a third, as commits may be slow.
     const shareMs = (others: number): number =>
@@ -122,7 +124,7 @@ export class Exchange {
     // A repeat would wait for slow commits again. Time for one attempt at the next proxy always remains.
     const extensionMs = Math.max(Math.min(this.#attemptMs, remainingMs - timeoutMs - this.#attemptMs), 0);
     const isBlocking = blockMs > POLL_MS;
-    return { words, lane, isBlocking, handshakeMs, timeoutMs, extensionMs, cancellation: this.#cancellation };
+    return { words, lane, isBlocking, handshakeMs, timeoutMs, extensionMs, cancellation: this.#cancellation, copy };
   }
 
   /** Sends the command, and frees its slot afterwards. */

@@ -56,12 +56,15 @@ export interface RenewalListener {
 export class Renewer {
   #timer: NodeJS.Timeout | undefined;
   #running: AbortController | undefined;
+  #isStopped = false;
 
   constructor(
     private readonly pool: Pool,
     private readonly lease: Lease,
     private readonly listener: RenewalListener,
-  ) {}
+  ) {
+    pool.former.addLease();
+  }
 
   startAt(time: number): void {
     this.#timer = timerAt(time, () => void this.#renew());
@@ -70,10 +73,15 @@ export class Renewer {
   stop(): void {
     clearTimeout(this.#timer);
     this.#running?.abort();
+    if (!this.#isStopped) {
+      this.#isStopped = true;
+      this.pool.former.removeLease();
+    }
   }
 
   async #renew(): Promise<void> {
     if (this.listener.hasExpired()) {
+      this.stop();
       return;
     }
     const { deadline, ttlMs } = this.lease;

@@ -18,11 +18,11 @@ const dropped = new FinalizationRegistry(closeAll);
 /** The connections of a gate. It uses one proxy, and moves to the next when that fails. */
 export class Pool {
   readonly lanes = new Lanes();
+  readonly former = new FormerConnection();
   readonly #settings: Settings;
   readonly #login: Login | undefined;
   readonly #tls: Tls | undefined;
   readonly #open = new Set<Connection>();
-  readonly #former = new FormerConnection();
   readonly #proxies: Proxies;
   #route: Route;
   #isTryingSpares = false;
@@ -87,7 +87,7 @@ export class Pool {
     const onHosts = this.#proxies.onHosts.bind(this.#proxies);
     const { label } = this.#settings;
     const endpoint = { ...this.#endpointOf(this.#proxies.current), login: this.#login, label, onHosts };
-    return new Route(endpoint, this.#open, this.#former);
+    return new Route(endpoint, this.#open, this.former);
   }
 
   #endpointOf(host: Host): Endpoint {

@@ -1,7 +1,7 @@
 import type { Cancellation } from "./cancellation.js";
 import { Connection, type Endpoint } from "./connection.js";
 import { FencegateError, hasVerdict, LoginRefusedError, UnreachableError } from "./errors.js";
-import type { FormerConnection } from "./former.js";
+import type { FormerConnection, RenewalCopy } from "./former.js";
 import type { Channel, Lane } from "./lanes.js";
 import type { Words } from "./resp.js";
 import { now } from "./runtime.js";
@@ -16,6 +16,7 @@ export interface Attempt {
   readonly extensionMs: number;
   /** It prevents the sending. A command that is sent keeps its timer, so that a silent proxy is still noticed. */
   readonly cancellation: Cancellation;
+  readonly copy: RenewalCopy | undefined;
   sentAt?: number;
   /** Whether it has failed in a way that another proxy may not. */
   isProxyAtFault?: boolean;
@@ -67,13 +68,12 @@ export class Route {
   async #connectAndSend(attempt: Attempt): Promise<unknown> {
     if (!this.#idle) {
       const connection = this.#sharedConnection(attempt.lane.channel);
-      const ready = this.#observe(connection.ready(attempt.handshakeMs), connection, attempt);
-      const renewal = await this.former.renewUntil(ready, attempt);
+      const ready = connection.ready(attempt.handshakeMs);
+      const first = attempt.copy?.race(ready) ?? ready.then(() => undefined);
+      const renewal = await this.#observe(first, connection, attempt);
       if (renewal) {
-        return renewal;
-      }
-      if (attempt.lane.channel === "leases" && !this.hasFailed) {
-        this.former.replace(undefined);
+        attempt.sentAt = renewal.sentAt;
+        return renewal.reply;
       }
       if (connection.mode === "multiplexed") {
         return this.#sendOn(connection, attempt);
@@ -124,6 +124,9 @@ export class Route {
     const { words, timeoutMs, extensionMs, isBlocking } = attempt;
     attempt.cancellation.throwIfAborted();
     attempt.sentAt = now();
+    if (attempt.lane.channel === "leases" && !this.hasFailed) {
+      this.former.drop();
+    }
     // The commands that are late together share one probe.
     const probe = (): Promise<boolean> =>
       (this.#probing ??= this.#probe(connection, extensionMs).finally(() => (this.#probing = undefined)));
@@ -192,13 +195,11 @@ export class Route {
   }
 
   #fail(): void {
-    const wasFailed = this.hasFailed;
-    this.hasFailed = true;
     const leases = this.#shared.get("leases");
-    if (leases?.mode === "multiplexed" && !leases.isClosed && !wasFailed) {
+    if (leases && !this.hasFailed && this.former.offer(leases)) {
       this.#shared.delete("leases");
-      this.former.replace(leases);
     }
+    this.hasFailed = true;
     for (const connection of [...this.#shared.values(), ...(this.#idle ?? [])]) {
       connection.drain();
     }

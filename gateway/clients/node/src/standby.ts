@@ -38,7 +38,8 @@ class Standby {
   /** Adds a lease, or replaces it after a renewal. */
   keepLease(leaseId: number, pool: Pool, lease: Lease, listener: (report: Report) => void): void {
     const known = this.#pools.get(pool) ?? this.#addPool(pool);
-    if (known.moves !== pool.moves) {
+    // The thread's own connection may be the only other one with a login.
+    if (known.moves !== pool.moves && !pool.former.connection) {
       known.moves = pool.moves;
       this.#post({ kind: "setPool", poolId: known.poolId, settings: pool.currentSettings() });
     }

@@ -6,6 +6,7 @@ from time import monotonic
 from typing import Any
 
 from ._errors import FencegateError, InDoubt, LoginRefused, Unreachable
+from ._former import RenewalCopy
 from ._native import log
 from ._pool import Lane, Pool, Refused, jitter
 from ._resp import Word, encode
@@ -41,10 +42,11 @@ class Exchange:
         pause = 0.0
         cause = ""
         started_at = monotonic()
+        renewal = RenewalCopy(self._pool.former) if command == "FG.RENEW" else None
         while True:
             request = encode((command, *arguments, *(("BLOCK", block_ms) if block_ms else ())))
             try:
-                reply = yield from self._send_once(lane, request, block_ms)
+                reply = yield from self._send_once(lane, request, block_ms, renewal)
             except FencegateError as error:
                 now = monotonic()
                 if error.verdict not in _TRANSIENT:
@@ -66,6 +68,8 @@ class Exchange:
                     log(logging.WARNING, "%s is still being repeated: %s", command, error)
             else:
                 lane.verdict_at = monotonic()
+                if renewal and reply is renewal.success:
+                    self.sent_at = renewal.sent_at
                 return reply
             yield Event(), monotonic() + pause * jitter.uniform(0.5, 1)
             pause = min(max(2 * pause, 0.02), 1, self._attempt)
@@ -84,7 +88,7 @@ class Exchange:
     def _end(self) -> float:
         return max(self.deadline, self.doubt_deadline()) if self.in_doubt else self.deadline
 
-    def _send_once(self, lane: Lane, request: bytes, block_ms: int) -> Operation[Any]:
+    def _send_once(self, lane: Lane, request: bytes, block_ms: int, renewal: RenewalCopy | None) -> Operation[Any]:
         is_windowed = block_ms <= POLL_MS
         if is_windowed:
             yield from self.enter(lane, lane)
@@ -95,7 +99,8 @@ class Exchange:
             while True:
                 self.sent_at = monotonic()
                 try:
-                    return (yield from self._pool.call(lane, request, self._attempt, block_ms / 1000, self._end()))
+                    block = block_ms / 1000
+                    return (yield from self._pool.call(lane, request, self._attempt, block, self._end(), renewal))
                 except Refused as refused:
                     refusals += 1
                     self._login_refusals += isinstance(refused.error, LoginRefused)

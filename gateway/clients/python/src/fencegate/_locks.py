@@ -22,6 +22,7 @@ class Locks:
     def __init__(self, reactor: Reactor, pool: Pool) -> None:
         self._reactor = reactor
         self._timeout = pool.timeout
+        self._former = pool.former
         self._acquirer = Acquirer(pool, self._clean_up)
         self._leases: dict[Lease, Job] = {}  # With the function that gives back its request ID.
         self._waits: set[Task] = set()
@@ -76,11 +77,13 @@ class Locks:
             yield task.ended, end
 
     def _keep(self, lease: Lease) -> Operation[None]:
+        self._former.add_lease()
         while not (lease.closed.is_set or lease.loss()):
             if lease.request.renew and lease.ends_with_owner and not lease.is_owned():
                 lease.lose("LEASE_LOST", "its HeldLock was garbage collected")
             else:
                 yield from self._renew_or_wait(lease, lease.deadline)
+        self._former.remove_lease()
         lease.report_loss()
         # A lost lock is not released while its holder may still be working.
         while not lease.closed.is_set and lease.is_owned():

@@ -8,6 +8,7 @@ from typing import Any
 
 from ._connection import Connection, Reply
 from ._errors import FencegateError, InDoubt, LoginRefused, Unreachable
+from ._former import FormerConnection, RenewalCopy
 from ._proxies import Proxies
 from ._reactor import Reactor
 from ._tasks import Event, Limiter, Operation
@@ -85,14 +86,12 @@ class Pool:
             **dict.fromkeys(("FG.APPEND", "FG.TRIM", "FG.DELETE"), Lane("records", 128)),
             **dict.fromkeys(("FG.READ", "FG.GET"), Lane("records", 32)),
         }
+        self.former = FormerConnection()
         self._reactor = reactor
         self._settings = settings
         self._proxies = Proxies(settings.hosts)
         self._proxy = _Proxy(self._proxies.current)
         self._is_trying_spares = False
-        # The connection for leases that the gate has left. A new one needs a login, which overloaded servers may
-        # not check within a TTL. Until it is ready, renewals are also sent here.
-        self._former: Connection | None = None
 
     @property
     def proxy_count(self) -> int:
@@ -103,7 +102,9 @@ class Pool:
             return BLOCK_MS
         return jitter.randint(BLOCK_MS, min(BLOCK_MS + self.lanes[command].blocked * _BLOCK_SPREAD_MS, _BLOCK_MAX_MS))
 
-    def call(self, lane: Lane, request: bytes, attempt: float, block: float, deadline: float) -> Operation[Any]:
+    def call(
+        self, lane: Lane, request: bytes, attempt: float, block: float, deadline: float, renewal: RenewalCopy | None
+    ) -> Operation[Any]:
         """Sends a command once. It raises `InDoubt` if that was sent and has no reply."""
         connection = self._take(lane)
         proxy = self._proxy
@@ -112,10 +113,12 @@ class Pool:
         try:
             value: Any = None
             if not connection.settled.is_set:
-                value = yield from _await_handshake(connection, attempt, deadline, self._send_on_former(lane, request))
+                if renewal:
+                    renewal.send(request)
+                value = yield from _await_handshake(connection, attempt, deadline, renewal)
             if value is None:
-                if self._former and lane.purpose == "leases" and proxy is self._proxy:
-                    self._replace_former(None)
+                if lane.purpose == "leases" and proxy is self._proxy:
+                    self.former.drop()
                 lane.limit = lane.window if connection.is_multiplexed else _SERIAL_WINDOW
                 if is_shared and not connection.is_multiplexed:
                     proxy.is_serial = True
@@ -140,16 +143,6 @@ class Pool:
         finally:
             connection.users -= 1
             self._give_back(proxy, lane, connection)
-
-    def _send_on_former(self, lane: Lane, request: bytes) -> Reply | None:
-        if lane is self.lanes["FG.RENEW"] and self._former and not self._former.failure:
-            return self._former.send(request)
-        return None
-
-    def _replace_former(self, connection: Connection | None) -> None:
-        if self._former and not self._former.users:
-            self._former.close()
-        self._former = connection
 
     def _send_heartbeats(self, connection: Connection) -> Operation[None]:
         """Detects a silent proxy while all commands have long blocks."""
@@ -187,7 +180,7 @@ class Pool:
         return connection.silence() >= self.timeout / 3 + BLOCK_MS / 1000 + _sending_time(connection)
 
     def _give_back(self, proxy: _Proxy, lane: Lane, connection: Connection) -> None:
-        if connection.users or connection in (proxy.shared.get(lane.purpose), self._former):
+        if connection.users or connection in (proxy.shared.get(lane.purpose), self.former.connection):
             return
         is_reusable = connection.settled.is_set and not (connection.failure or connection.is_busy)
         if is_reusable and proxy is self._proxy and len(proxy.idle) < _SERIAL_IDLE_MAX:
@@ -205,10 +198,10 @@ class Pool:
 
     def _move(self) -> None:
         proxy, self._proxy = self._proxy, _Proxy(self._proxies.current)
-        if (leases := proxy.shared.get("leases")) and leases.is_multiplexed and not leases.failure:
-            self._replace_former(leases)
+        if leases := proxy.shared.get("leases"):
+            self.former.offer(leases)
         for connection in (*proxy.shared.values(), *proxy.idle):
-            if not connection.users and connection is not self._former:
+            if not connection.users and connection is not self.former.connection:
                 connection.close()
         proxy.shared.clear()
 
@@ -256,19 +249,21 @@ def _was_dropped(connection: Connection) -> bool:
     return connection.failure is not None and connection.failed_at - connection.received_at < _IDLE_TIME
 
 
-def _await_handshake(connection: Connection, attempt: float, deadline: float, other: Reply | None) -> Operation[Any]:
-    """Returns None once the connection is ready, or its failure. A success that `other` brings first ends the wait."""
+def _await_handshake(
+    connection: Connection, attempt: float, deadline: float, renewal: RenewalCopy | None
+) -> Operation[Any]:
+    """Returns None once the connection is ready, or its failure, or the reply of a renewal that succeeds first."""
     start = monotonic()
     while not connection.settled.is_set:
-        if other and other.is_set and not isinstance(other.value, FencegateError):
-            return other.value
+        if renewal and renewal.success:
+            return renewal.success
         if connection.received_at > start:  # A handshake that makes progress may outlast the deadline.
             round_trip = min(connection.round_trip, _ROUND_TRIP_MAX)
             deadline = max(deadline, connection.received_at + 2 * round_trip + _ROUND_TRIP_MAX)
         end = max(min(max(start, connection.received_at) + attempt, deadline), start + _ATTEMPT_MIN)
         if monotonic() >= end:
             return Unreachable("UNREACHABLE", connection.describe("timeout"))
-        yield connection.settled, min(end, monotonic() + _POLL) if other and not other.is_set else end
+        yield connection.settled, min(end, monotonic() + _POLL) if renewal and renewal.is_pending else end
     return connection.failure
 
 
