@@ -28,8 +28,7 @@ export class Limiter {
       return true;
     }
     let timer: NodeJS.Timeout | undefined;
-    let wake!: () => void;
-    const woken = new Promise<void>((resolve) => (wake = resolve));
+    const { promise: woken, resolve: wake }: PromiseWithResolvers<void> = Promise.withResolvers();
     const checkDeadline = (): void => {
       if (now() < deadline()) {
         timer = timerAt(deadline(), checkDeadline);
