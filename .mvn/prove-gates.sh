@@ -120,6 +120,11 @@ if wanted 'enforcer: telephone'; then
     gate 'enforcer: telephone (needs the network)' 'chronicle-analytics.*banned|Banned Dependency: net.openhft:chron' \
         enforce_online
 fi
+if wanted 'enforcer: bytecode'; then
+    checkstyle=$(sed -n 's|.*<checkstyle.version>\(.*\)<.*|\1|p' pom.xml)
+    dependency journal/pom.xml com.puppycrawl.tools checkstyle "$checkstyle"
+    gate 'enforcer: bytecode (needs the network)' 'Restricted to JDK 17' enforce_online
+fi
 if wanted 'golden'; then
     sed -i 's/name="Write" id="3"/name="Write" id="13"/' codecs/src/main/sbe/fencegate-wire.xml
     gate 'golden bytes: a format that changed' 'There are test failures|COMPILATION' golden

@@ -9,8 +9,7 @@
     <properties>
         <fencegate.version>0.5.0</fencegate.version>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <maven.compiler.source>17</maven.compiler.source>
-        <maven.compiler.target>17</maven.compiler.target>
+        <maven.compiler.release>25</maven.compiler.release>
         <argLine>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
     </properties>
 
@@ -33,14 +32,4 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <plugin>
-                <!-- Maven 3.8's default version does not run JUnit 5. -->
-                <artifactId>maven-surefire-plugin</artifactId>
-                <version>3.6.1</version>
-            </plugin>
-        </plugins>
-    </build>
 </project>

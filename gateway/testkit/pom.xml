@@ -16,6 +16,7 @@
     <properties>
         <!-- These tests run with only the flag that users are told to set. -->
         <jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</jvm.flags>
+        <junit.version>${junit-5.version}</junit.version>
     </properties>
 
     <dependencies>

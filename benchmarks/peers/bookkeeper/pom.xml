@@ -24,7 +24,7 @@
                 <!-- Two versions of it are asked for: the newer one for both. -->
                 <groupId>commons-logging</groupId>
                 <artifactId>commons-logging</artifactId>
-                <version>1.3.5</version>
+                <version>1.4.0</version>
             </dependency>
         </dependencies>
     </dependencyManagement>

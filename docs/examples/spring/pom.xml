@@ -11,7 +11,7 @@
         <!-- For Boot 3.5, run with -Dspring-boot.version=3.5.16. -->
         <spring-boot.version>4.2.0</spring-boot.version>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <maven.compiler.parameters>true</maven.compiler.parameters>
         <argLine>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
     </properties>
@@ -47,7 +47,7 @@
         <dependency>
             <groupId>net.javacrumbs.shedlock</groupId>
             <artifactId>shedlock-spring</artifactId>
-            <version>7.9.0</version>
+            <version>7.12.0</version>
         </dependency>
         <dependency>
             <groupId>org.springframework.integration</groupId>
@@ -86,7 +86,7 @@
             </plugin>
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <version>3.6.1</version>
+                <version>3.7.0</version>
             </plugin>
             <plugin>
                 <artifactId>maven-jar-plugin</artifactId>
@@ -116,7 +116,7 @@
             </plugin>
             <plugin>
                 <artifactId>maven-failsafe-plugin</artifactId>
-                <version>3.6.1</version>
+                <version>3.7.0</version>
                 <configuration>
                     <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                 </configuration>
