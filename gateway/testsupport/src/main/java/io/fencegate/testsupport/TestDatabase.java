@@ -207,12 +207,12 @@ public final class TestDatabase implements AutoCloseable {
                 "--character-set-server=utf8mb4",
                 "--innodb-flush-log-at-trx-commit=0");
         final String address = "jdbc:mariadb://127.0.0.1:" + port;
-        adminUrl = address + "/?user=root";
+        adminUrl = address + "/?user=root&sslMode=disable";
         awaitStart(server, adminUrl);
         administer("CREATE DATABASE app", "CREATE USER app", "CREATE ROLE app_owner");
         // As on PostgreSQL, the user then loses its rights by selecting another role.
         administer("GRANT ALL ON app.* TO app_owner", "GRANT app_owner TO app", "SET DEFAULT ROLE app_owner FOR app");
-        url = address + "/app?user=app";
+        url = address + "/app?user=app&sslMode=disable";
     }
 
     private void administer(final String... statements) throws SQLException {

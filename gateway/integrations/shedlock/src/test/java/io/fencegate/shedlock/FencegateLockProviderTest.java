@@ -117,10 +117,9 @@ class FencegateLockProviderTest {
         final AtomicReference<Runnable> extension = new AtomicReference<>();
         final ScheduledThreadPoolExecutor scheduler = new ScheduledThreadPoolExecutor(1) {
             @Override
-            public ScheduledFuture<?> scheduleAtFixedRate(
-                    final Runnable task, final long delay, final long period, final TimeUnit unit) {
+            public ScheduledFuture<?> schedule(final Runnable task, final long delay, final TimeUnit unit) {
                 extension.set(task);
-                return super.scheduleAtFixedRate(task, delay, period, unit);
+                return super.schedule(task, delay, unit);
             }
         };
         try {
