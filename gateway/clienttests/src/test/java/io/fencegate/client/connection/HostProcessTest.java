@@ -85,9 +85,12 @@ class HostProcessTest {
         run(FullHeap.class, kit.udpUrl() + "&ttl=2s", "-Xmx32m", "-DafterWarmUp=true");
     }
 
+    /** The JDK's method handles cache a record's type: strongly on JDK 17, and later softly, which is no leak. */
     @Test
+    @Tag("jdk")
+    @Tag("jdk17")
     void aClosedConnectionFreesItsClassLoader(final EmbeddedFencegate kit) throws Exception {
-        run(Unloading.class, kit.udpUrl());
+        run(Unloading.class, kit.udpUrl(), "-XX:SoftRefLRUPolicyMSPerMB=0");
     }
 
     @Test
