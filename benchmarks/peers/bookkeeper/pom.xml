@@ -26,6 +26,12 @@
                 <artifactId>commons-logging</artifactId>
                 <version>1.4.0</version>
             </dependency>
+            <dependency>
+                <!-- Likewise. -->
+                <groupId>commons-io</groupId>
+                <artifactId>commons-io</artifactId>
+                <version>2.22.0</version>
+            </dependency>
         </dependencies>
     </dependencyManagement>
 
