@@ -698,19 +698,37 @@
                         <version>${checkstyle.version}</version>
                     </dependency>
                 </dependencies>
-                <executions>
-                    <execution>
-                        <phase>process-sources</phase>
-                        <goals>
-                            <goal>check</goal>
-                        </goals>
-                    </execution>
-                </executions>
             </plugin>
         </plugins>
     </build>
 
     <profiles>
+        <profile>
+            <!-- Maven loads a plugin even to skip it, and JDK 17 cannot load Checkstyle. -->
+            <id>checkstyle</id>
+            <activation>
+                <property>
+                    <name>checkstyle.skip</name>
+                    <value>!true</value>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-checkstyle-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <phase>process-sources</phase>
+                                <goals>
+                                    <goal>check</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <!-- Source jars, and javadoc jars of the public API. A doclint warning fails the build. -->
             <id>api-docs</id>
