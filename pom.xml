@@ -628,13 +628,6 @@
                                     <version>[25,)</version>
                                     <message>The build needs JDK 25 or newer: set JAVA_HOME. What it builds also runs on Java 17.</message>
                                 </requireJavaVersion>
-                                <!-- The compiler accepts a library that needs a newer Java than the code that it writes. -->
-                                <enforceBytecodeVersion>
-                                    <maxJdkVersion>${maven.compiler.release}</maxJdkVersion>
-                                    <excludes>
-                                        <exclude>io.fencegate:*</exclude>
-                                    </excludes>
-                                </enforceBytecodeVersion>
                                 <requirePluginVersions/>
                                 <requireUpperBoundDeps/>
                                 <banDuplicatePomDependencyVersions/>
@@ -647,6 +640,21 @@
                                         <exclude>junit:junit</exclude>
                                     </excludes>
                                 </bannedDependencies>
+                            </rules>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <!-- The compiler accepts a library that needs a newer Java. This rule needs the other modules' jars. -->
+                        <id>library-bytecode</id>
+                        <phase>verify</phase>
+                        <goals>
+                            <goal>enforce</goal>
+                        </goals>
+                        <configuration>
+                            <rules>
+                                <enforceBytecodeVersion>
+                                    <maxJdkVersion>${maven.compiler.release}</maxJdkVersion>
+                                </enforceBytecodeVersion>
                             </rules>
                         </configuration>
                     </execution>

@@ -122,8 +122,9 @@ if wanted 'enforcer: telephone'; then
 fi
 if wanted 'enforcer: bytecode'; then
     checkstyle=$(sed -n 's|.*<checkstyle.version>\(.*\)<.*|\1|p' pom.xml)
-    dependency journal/pom.xml com.puppycrawl.tools checkstyle "$checkstyle"
-    gate 'enforcer: bytecode (needs the network)' 'Restricted to JDK 17' enforce_online
+    dependency gateway/testsupport/pom.xml com.puppycrawl.tools checkstyle "$checkstyle"
+    gate 'enforcer: bytecode (needs the network)' 'Restricted to JDK 17' \
+        mvn -B -q -pl gateway/testsupport enforcer:enforce@library-bytecode
 fi
 if wanted 'golden'; then
     sed -i 's/name="Write" id="3"/name="Write" id="13"/' codecs/src/main/sbe/fencegate-wire.xml
