@@ -37,7 +37,7 @@ style() { mvn -B -o -q -pl tuning process-sources -Dspotless.check.skip=true -De
 format() { mvn -B -o -q -pl tuning process-sources -Dcheckstyle.skip=true -Denforcer.skip=true; }
 compile() { mvn -B -o -q -pl tuning compile -Dspotless.check.skip=true -Dcheckstyle.skip=true -Denforcer.skip=true; }
 enforce() { mvn -B -o -q -pl gateway/core validate; }
-enforce_online() { mvn -B -q -pl journal -am process-sources -Dspotless.check.skip=true -Dcheckstyle.skip=true; }
+enforce_online() { mvn -B -q -pl journal -am validate; }
 golden() { mvn -B -o -q -pl codecs -am test -Dspotless.check.skip=true -Dcheckstyle.skip=true; }
 architecture() {
     mvn -B -o -q -pl gateway/verification -am test -Dtest="$1" -Dsurefire.failIfNoSpecifiedTests=false \
@@ -123,7 +123,7 @@ fi
 if wanted 'enforcer: bytecode'; then
     checkstyle=$(sed -n 's|.*<checkstyle.version>\(.*\)<.*|\1|p' pom.xml)
     dependency gateway/testsupport/pom.xml com.puppycrawl.tools checkstyle "$checkstyle"
-    gate 'enforcer: bytecode (needs the network)' 'Restricted to JDK 17' \
+    gate 'enforcer: bytecode (needs the network)' 'Banned Dependency: com.puppycrawl' \
         mvn -B -q -pl gateway/testsupport enforcer:enforce@library-bytecode
 fi
 if wanted 'golden'; then
