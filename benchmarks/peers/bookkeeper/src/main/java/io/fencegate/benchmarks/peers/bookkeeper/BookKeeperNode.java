@@ -30,6 +30,8 @@ public final class BookKeeperNode {
      * @throws Exception if it does not start
      */
     public static void main(final String[] args) throws Exception {
+        // A bookie's ID may not have a scope, as the loopback interface's IPv6 address has.
+        System.setProperty("java.net.preferIPv4Stack", "true");
         ServerLife.endWithInput();
         final int port = Integer.parseInt(args[0]);
         final Path directory = Path.of(args[1]);

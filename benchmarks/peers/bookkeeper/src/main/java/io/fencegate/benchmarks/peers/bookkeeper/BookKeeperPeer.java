@@ -4,6 +4,7 @@ import io.fencegate.benchmarks.peers.load.FencedWrites;
 import io.fencegate.benchmarks.peers.load.Peer;
 import io.fencegate.benchmarks.peers.load.PeerClient;
 import io.fencegate.benchmarks.peers.load.PeerLoad;
+import java.io.PrintStream;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +45,12 @@ public final class BookKeeperPeer implements Peer {
      * @throws Exception if it fails
      */
     public static void main(final String[] args) throws Exception {
-        PeerLoad.serveProcess(new BookKeeperPeer(Integer.parseInt(args[0])));
+        // BookKeeper logs to the standard output that it finds at its start, and the load responds on the real one.
+        final PrintStream responses = System.out;
+        System.setOut(System.err);
+        final BookKeeperPeer peer = new BookKeeperPeer(Integer.parseInt(args[0]));
+        System.setOut(responses);
+        PeerLoad.serveProcess(peer);
         // Threads of the library's may live on.
         System.exit(0);
     }
