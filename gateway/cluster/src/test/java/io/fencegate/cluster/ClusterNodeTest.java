@@ -11,7 +11,9 @@ import io.aeron.Aeron;
 import io.aeron.Image;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.client.AeronCluster;
-import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.driver.status.PublisherLimit;
+import io.aeron.driver.status.StreamCounter;
 import io.fencegate.cluster.NodeListener.Reason;
 import io.fencegate.cluster.config.ClusterRole;
 import io.fencegate.cluster.config.ClusterTimings;
@@ -37,6 +39,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
+import org.agrona.collections.MutableBoolean;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
@@ -324,10 +327,22 @@ class ClusterNodeTest {
                 .controlResponseChannel("aeron:ipc?term-length=128k")
                 .controlRequestStreamId(AeronArchive.Configuration.localControlStreamId()))) {
             final CountersReader counters = archive.context().aeron().countersReader();
-            final long revoked = counters.getCounterValue(SystemCounterDescriptor.PUBLICATIONS_REVOKED.id());
+            assertTrue(hasReplayPublication(counters));
             archive.stopAllReplays(Aeron.NULL_VALUE);
-            Await.until(() -> counters.getCounterValue(SystemCounterDescriptor.PUBLICATIONS_REVOKED.id()) > revoked);
+            Await.until(() -> !hasReplayPublication(counters));
         }
+    }
+
+    private static boolean hasReplayPublication(final CountersReader counters) {
+        final MutableBoolean isFound = new MutableBoolean();
+        counters.forEach((id, type, key, label) -> {
+            if (type == PublisherLimit.PUBLISHER_LIMIT_TYPE_ID
+                    && key.getInt(StreamCounter.STREAM_ID_OFFSET)
+                            == ClusteredServiceContainer.Configuration.replayStreamId()) {
+                isFound.set(true);
+            }
+        });
+        return isFound.get();
     }
 
     private void restart(final int id) {
