@@ -1,5 +1,6 @@
 package io.fencegate.verification.combined;
 
+import io.fencegate.app.cli.CommandException;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.error.NotReachableException;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -264,9 +266,23 @@ final class PartitionRun implements AutoCloseable {
         pauseLoad();
         gateway.awaitPosition(model.positionLast());
         contents.checkGateway(gateway, model, LogModel.LIVE);
-        deployment.await("the standbys, followers and views to catch up", load.logs()::areReadersCaughtUp);
+        awaitReaders();
         followers.check(() -> ContentCheck.positionFirst(gateway));
         checkRetained(ContentCheck.positionFirst(gateway));
+    }
+
+    private void awaitReaders() {
+        final AtomicReference<Optional<String>> lagging = new AtomicReference<>(Optional.empty());
+        try {
+            deployment.await("the standbys, followers and views to catch up", () -> {
+                lagging.set(load.logs().laggingReader());
+                return lagging.get().isEmpty();
+            });
+        } catch (final CommandException failed) {
+            throw new CommandException(
+                    failed.exitCode(),
+                    failed.getMessage() + ", last lagging: " + lagging.get().orElse("none"));
+        }
     }
 
     /** Checks that no history is missing but what retention was allowed to remove. */

@@ -13,7 +13,9 @@ import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -147,18 +149,21 @@ public final class LogLoad {
         }
     }
 
-    /** Checks the standbys, followers and views, and returns whether all have caught up. The load must be paused. */
-    public boolean areReadersCaughtUp() {
+    /** Checks the standbys, followers and views, and names one that has not caught up. The load must be paused. */
+    public Optional<String> laggingReader() {
         try {
-            return followers.stream().allMatch(OffsetFollower::poll)
-                    && views.stream().allMatch(View::poll)
-                    && ledger.areCaughtUp()
-                    && quietLedger.areCaughtUp();
+            return firstLagging(followers, OffsetFollower::poll)
+                    .or(() -> firstLagging(views, View::poll))
+                    .or(() -> firstLagging(List.of(ledger, quietLedger), Standbys::areCaughtUp));
         } catch (final NotReachableException electing) {
-            return false;
+            return Optional.of(electing.toString());
         } catch (final RefusedException | GatewayWentBackException stopped) {
             throw Checks.violation("a reader of a kept resource has stopped: " + stopped.getMessage());
         }
+    }
+
+    private static <T> Optional<String> firstLagging(final List<T> readers, final Predicate<T> isCaughtUp) {
+        return readers.stream().filter(isCaughtUp.negate()).findFirst().map(Object::toString);
     }
 
     /** Returns whether the oldest standby has stopped, as it must after a restore. The load must be paused. */

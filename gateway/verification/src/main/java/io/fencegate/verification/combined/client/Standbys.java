@@ -101,6 +101,12 @@ final class Standbys implements AutoCloseable {
     }
 
     @Override
+    public String toString() {
+        return "the standbys of " + model.name() + " at offsets "
+                + standbys.stream().map(standby -> standby.log.nextOffset()).toList() + " of " + model.offsetCertain();
+    }
+
+    @Override
     public void close() {
         standbys.forEach(standby -> standby.log.close());
     }
