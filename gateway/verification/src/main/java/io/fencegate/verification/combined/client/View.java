@@ -6,6 +6,7 @@ import io.fencegate.client.error.GatewayWentBackException;
 import io.fencegate.client.error.HistoryChangedException;
 import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.OffsetMismatchException;
 import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.Offsets;
@@ -80,10 +81,19 @@ final class View implements AutoCloseable {
         return false;
     }
 
-    /** Without its last record, nothing can show that a restored journal has the view's history. */
+    /**
+     * Without its last record, nothing can show that a restored journal has the view's history. A listing would need the
+     * other partition too, which may be down or have ended its steps.
+     */
     private boolean isLastTrimmed() {
-        return connection.list(history.name()).stream()
-                .anyMatch(info -> info.name().equals(history.name()) && info.firstOffset() > last.offset());
+        try {
+            connection.read(history.name(), Bookmark.at(last.offset()), (record, after) -> {});
+            return false;
+        } catch (final HistoryTrimmedException trimmed) {
+            return trimmed.firstOffset() > last.offset();
+        } catch (final OffsetMismatchException beyondEnd) {
+            return false;
+        }
     }
 
     private void resume() {
