@@ -19,7 +19,7 @@ public final class NameText {
      * @return the text of a warning, or empty if the name is in NFC
      */
     public static Optional<String> normalizationWarning(final String name) {
-        if (Normalizer.isNormalized(name, Normalizer.Form.NFC)) {
+        if (isNormalized(name)) {
             return Optional.empty();
         }
         return Optional.of("the resource name is not in Unicode normalization form C (NFC): resource=" + printable(name)
@@ -36,7 +36,7 @@ public final class NameText {
      * @return the escaped text, or {@code text} itself if it is null or in NFC
      */
     public static String printable(final String text) {
-        if (text == null || Normalizer.isNormalized(text, Normalizer.Form.NFC)) {
+        if (text == null || isNormalized(text)) {
             return text;
         }
         final StringBuilder printed = new StringBuilder();
@@ -52,7 +52,7 @@ public final class NameText {
     }
 
     private static void appendPrintable(final StringBuilder printed, final String piece) {
-        final boolean isNormalized = Normalizer.isNormalized(piece, Normalizer.Form.NFC);
+        final boolean isNormalized = isNormalized(piece);
         for (final char character : piece.toCharArray()) {
             if (isNormalized || isAscii(character)) {
                 printed.append(character);
@@ -60,6 +60,16 @@ public final class NameText {
                 printed.append("\\u").append(HexFormat.of().toHexDigits(character));
             }
         }
+    }
+
+    /** ASCII is always in NFC. The JDK's check allocates, and its first use must not meet a full heap. */
+    private static boolean isNormalized(final String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (!isAscii(text.charAt(i))) {
+                return Normalizer.isNormalized(text, Normalizer.Form.NFC);
+            }
+        }
+        return true;
     }
 
     private static boolean isAscii(final char character) {

@@ -5,6 +5,7 @@ import io.fencegate.client.connection.engine.callback.Callbacks;
 import io.fencegate.client.connection.engine.jvm.Heap;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.link.OutOfMemory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -101,7 +102,10 @@ public final class Candidate implements AutoCloseable {
                         return;
                     }
                     hasFailed = !round.run(hasFailed ? RETRY_MS : 0);
-                } catch (final OutOfMemoryError full) {
+                } catch (final Error error) {
+                    if (!OutOfMemory.isCauseOf(error)) {
+                        throw error;
+                    }
                     Heap.pause();
                 }
             }

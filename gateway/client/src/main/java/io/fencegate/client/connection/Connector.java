@@ -9,7 +9,6 @@ import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.client.connection.address.HostLookup;
 import io.fencegate.client.connection.address.HostTracker;
 import io.fencegate.client.connection.address.LocalEndpoints;
-import io.fencegate.client.connection.engine.jvm.Heap;
 import io.fencegate.client.connection.engine.loop.ClientSource;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.NotReachableException;
@@ -20,6 +19,7 @@ import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.DriverWait;
 import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.link.Libraries;
+import io.fencegate.client.link.OutOfMemory;
 import io.fencegate.client.link.ResponseWait;
 import io.fencegate.client.link.ServerList;
 import io.fencegate.client.login.Login;
@@ -207,7 +207,7 @@ final class Connector implements ClientSource {
 
     @Override
     public boolean hasFailed() {
-        if (driverError instanceof LinkageError permanent && !Heap.isExhaustion(permanent)) {
+        if (driverError instanceof LinkageError permanent && !OutOfMemory.isCauseOf(permanent)) {
             throw permanent;
         }
         return driverError != null;

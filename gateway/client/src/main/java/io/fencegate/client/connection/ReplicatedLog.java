@@ -5,6 +5,7 @@ import io.fencegate.client.connection.engine.read.SharedFeed;
 import io.fencegate.client.connection.engine.read.SharedReads;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.fetch.CursorRequest;
+import io.fencegate.client.link.OutOfMemory;
 import io.fencegate.client.log.LogState;
 import io.fencegate.client.takeover.LogReplica;
 import io.fencegate.client.takeover.RecordFeed;
@@ -85,7 +86,7 @@ public final class ReplicatedLog implements AutoCloseable {
             } catch (final RuntimeException failure) {
                 replica.stop(failure);
             } catch (final Error failure) {
-                if (Heap.isExhaustion(failure) && replica.nextOffset() >= 0) {
+                if (OutOfMemory.isCauseOf(failure) && replica.nextOffset() >= 0) {
                     // The state is whole, so the retry continues from it.
                     throw failure;
                 }

@@ -130,8 +130,11 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
         // A connection reconnects on whichever thread polls it.
         created.setDaemon(created.isDaemon() || isOwnerDaemon);
         created.setUncaughtExceptionHandler((dead, error) -> {
-            onConductorError(error);
-            hasConductorDied = true;
+            try {
+                onConductorError(error);
+            } finally {
+                hasConductorDied = true;
+            }
         });
         hasConductorDied = false;
         return created;
@@ -139,7 +142,7 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
 
     private void onConductorError(final Throwable error) {
         lastError = error;
-        if (error instanceof LinkageError permanent && !(error.getCause() instanceof OutOfMemoryError)) {
+        if (error instanceof LinkageError permanent && !OutOfMemory.isCauseOf(error)) {
             linkageError = permanent;
         }
     }
@@ -184,12 +187,15 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
             final long startMs =
                     found.heartbeatAgeMs() < driverTimeoutMs ? System.currentTimeMillis() : found.heartbeatMs();
             final DriverClock clock = new DriverClock(startMs, found::heartbeatMs, System::nanoTime);
+            final FirstHeartbeatClock nanoClock = new FirstHeartbeatClock(context.keepAliveIntervalNs());
             aeron = Aeron.connect(context.epochClock(clock)
+                    .nanoClock(nanoClock)
                     .aeronDirectoryName(aeronDirectoryName)
                     .driverTimeoutMs(driverTimeoutMs)
                     .threadFactory(this::newConductor)
                     .clientName("fencegate-client")
                     .errorHandler(this::onConductorError));
+            nanoClock.catchUp();
             driver = found;
         } catch (final AeronException | IllegalStateException ex) {
             lastError = ex;

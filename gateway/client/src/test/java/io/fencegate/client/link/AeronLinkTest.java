@@ -1,6 +1,7 @@
 package io.fencegate.client.link;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
@@ -10,7 +11,9 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.testsupport.Await;
+import java.lang.invoke.StringConcatException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
@@ -78,6 +81,18 @@ class AeronLinkTest {
                             .systemCounters()
                             .get(SystemCounterDescriptor.CLIENT_TIMEOUTS)
                             .get());
+        }
+    }
+
+    /** These are the errors of JDK 25: for the first call of a string concatenation, and for each later one. */
+    @Test
+    void aMessageThatWasLinkedOnAFullHeapDoesNotEndTheLink() {
+        final Throwable spinning = new StringConcatException("Exception while spinning", new OutOfMemoryError());
+        final Error first = new BootstrapMethodError(new StringConcatException("Generator failed", spinning));
+        for (final Error error :
+                List.of(first, new BootstrapMethodError("bootstrap method initialization exception"))) {
+            aeron.context().errorHandler().onError(error);
+            assertSame(aeron, link.get());
         }
     }
 

@@ -27,6 +27,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -96,6 +97,27 @@ class LeaderElectionTest {
         });
         assertEquals("closed", events.take());
         assertEquals(Optional.empty(), other.election("failing").leader());
+    }
+
+    /** A full heap leaves the logger like this, if it meets the first message. */
+    @Test
+    void aCandidateSurvivesAFailureThatCannotBeLogged(final FencegateConnection gate) throws Exception {
+        final Logger logger = Logger.getLogger("io.fencegate.client");
+        logger.setFilter(entry -> {
+            throw new NoClassDefFoundError("thrown by the test");
+        });
+        try {
+            final AtomicBoolean hasFailed = new AtomicBoolean();
+            gate.election("unlogged").join(held -> {
+                if (!hasFailed.getAndSet(true)) {
+                    throw new IOException("thrown by the test");
+                }
+                events.add("elected again");
+            });
+            assertEquals("elected again", events.take());
+        } finally {
+            logger.setFilter(null);
+        }
     }
 
     @Test

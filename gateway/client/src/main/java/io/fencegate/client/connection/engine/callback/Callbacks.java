@@ -35,9 +35,9 @@ public final class Callbacks {
     /** Logs a failure that has no caller to receive it. An uncaught-exception handler might halt the host. */
     public static void report(final String message, final Throwable failure) {
         try {
-            ClientLog.LOGGER.log(System.Logger.Level.WARNING, message, failure);
-        } catch (final RuntimeException | OutOfMemoryError ignored) {
-            // Nothing else could receive it.
+            ClientLog.log(System.Logger.Level.WARNING, message, failure);
+        } catch (final Throwable ignored) {
+            // Nothing else could receive it. A full heap may have left the logger's classes unusable.
         }
     }
 

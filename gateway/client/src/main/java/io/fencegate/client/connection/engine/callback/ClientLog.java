@@ -1,11 +1,13 @@
 package io.fencegate.client.connection.engine.callback;
 
+import io.fencegate.client.connection.engine.jvm.Heap;
 import io.fencegate.client.connection.engine.jvm.RelayLoops;
 import io.fencegate.codecs.text.NameText;
 import java.lang.System.Logger.Level;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Each topic has its own rate limit, so that a thousand lost locks neither flood the log nor hide their cause.
  */
 public final class ClientLog {
-    static final System.Logger LOGGER = System.getLogger("io.fencegate.client");
+    private static final System.Logger LOGGER = System.getLogger("io.fencegate.client");
 
     private static final int MESSAGES_MAX = 10;
     private static final int REPORTED_NAMES_MAX = 100;
@@ -24,6 +26,8 @@ public final class ClientLog {
 
     /** In an outage, thousands of connections would each start a thread that waits for the same log handler. */
     private static final Executor SHARED_THREAD = Callbacks.newSerialExecutor();
+
+    private static volatile boolean hasLogged;
 
     /** The kinds of message that share a rate limit. */
     public enum Topic {
@@ -44,6 +48,17 @@ public final class ClientLog {
         this.callbacks = callbacks;
     }
 
+    /**
+     * Logs a message and its failure, which may be null. It is dropped if it would be the first and the heap is full: the
+     * JDK's classes for dates and text could then become unusable, for the application too.
+     */
+    static void log(final Level level, final String message, final Throwable failure) {
+        if (LOGGER.isLoggable(level) && (hasLogged || Heap.hasRoom())) {
+            LOGGER.log(level, message, failure);
+            hasLogged = true;
+        }
+    }
+
     /** Drops all further messages. */
     public synchronized void mute() {
         isMuted = true;
@@ -57,27 +72,16 @@ public final class ClientLog {
     public void warn(final Topic topic, final String message) {
         final String admitted = admit(topic, message);
         if (admitted != null) {
-            Callbacks.runGuarded(() -> LOGGER.log(Level.WARNING, admitted));
+            Callbacks.runGuarded(() -> log(Level.WARNING, admitted, null));
         }
     }
 
     /** Warns once about a name that is not in NFC, as {@link #warn} does. */
     public void checkNormalized(final String name) {
-        if (!isAscii(name)) {
-            NameText.normalizationWarning(name)
-                    .filter(warning -> isFirstReport(name))
-                    .ifPresent(warning -> warn(Topic.NAME, warning));
+        final Optional<String> warning = NameText.normalizationWarning(name);
+        if (warning.isPresent() && isFirstReport(name)) {
+            warn(Topic.NAME, warning.get());
         }
-    }
-
-    /** ASCII is always in NFC, and the JDK's check allocates. */
-    private static boolean isAscii(final String name) {
-        for (int i = 0; i < name.length(); i++) {
-            if (name.charAt(i) > Byte.MAX_VALUE) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private synchronized boolean isFirstReport(final String name) {
@@ -90,7 +94,7 @@ public final class ClientLog {
         if (admitted == null) {
             return;
         }
-        final Runnable logging = () -> LOGGER.log(level, admitted);
+        final Runnable logging = () -> log(level, admitted, null);
         if (RelayLoops.isCrowded()) {
             Callbacks.runGuarded(() -> SHARED_THREAD.execute(logging));
         } else {

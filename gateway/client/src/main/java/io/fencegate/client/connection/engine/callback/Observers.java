@@ -75,7 +75,7 @@ public final class Observers {
     private void report(final Throwable failure) {
         try {
             log.post(System.Logger.Level.WARNING, ClientLog.Topic.OBSERVER, "A connection observer failed: " + failure);
-        } catch (final RuntimeException | OutOfMemoryError ignored) {
+        } catch (final Throwable ignored) {
             // The operation that was observed must go on.
         }
     }

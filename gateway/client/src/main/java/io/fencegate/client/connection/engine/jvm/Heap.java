@@ -1,5 +1,8 @@
 package io.fencegate.client.connection.engine.jvm;
 
+import io.fencegate.client.link.OutOfMemory;
+import java.io.StringWriter;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -15,14 +18,21 @@ public final class Heap {
 
     /** Initializes the classes that a recovery is the first to use. A full heap would make them unusable for good. */
     public static void prepare() {
-        isExhaustion(null);
+        OutOfMemory.isCauseOf(new Error());
+        RelayLoops.isCrowded();
         System.Logger.Level.values();
+        // The embedded media driver prints its errors to one.
+        new StringWriter().flush();
+        waitAsIdlePoolThread();
     }
 
-    /** The JDK wraps the error if it occurs while a lambda is linked or a class is initialized. */
-    public static boolean isExhaustion(final Throwable failure) {
-        return failure != null
-                && (failure instanceof OutOfMemoryError || failure.getCause() instanceof OutOfMemoryError);
+    /** Every pool that starts threads on demand needs these classes, the application's too. */
+    private static void waitAsIdlePoolThread() {
+        try {
+            new SynchronousQueue<>().poll(1, TimeUnit.NANOSECONDS);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Runs an action, and repeats it once there is room if a full heap has interrupted it. */
@@ -35,7 +45,7 @@ public final class Heap {
                     return;
                 }
             } catch (final Error error) {
-                if (!isExhaustion(error)) {
+                if (!OutOfMemory.isCauseOf(error)) {
                     throw error;
                 }
             }
@@ -49,6 +59,11 @@ public final class Heap {
      */
     public static boolean pause() {
         LockSupport.parkNanos(PAUSE_NS);
+        return hasRoom();
+    }
+
+    /** Returns whether there is room to initialize classes. It allocates that much to find out. */
+    public static boolean hasRoom() {
         try {
             probe = new byte[PROBE_LENGTH];
             return true;

@@ -1,12 +1,12 @@
 package io.fencegate.client.connection.engine.lock;
 
-import io.fencegate.client.connection.engine.jvm.Heap;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.connection.engine.loop.LoopIdle;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.GatewayWentBackException;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.client.link.OutOfMemory;
 import java.util.function.Function;
 
 /**
@@ -81,7 +81,7 @@ final class SingleWrite<T> {
             locks.singleWriteEndedNs = System.nanoTime();
         } catch (final Error error) {
             tenure.waiter.hasFailedToRelease = true;
-            if (!Heap.isExhaustion(error)) {
+            if (!OutOfMemory.isCauseOf(error)) {
                 throw error;
             }
         }

@@ -11,6 +11,7 @@ import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.link.Libraries;
+import io.fencegate.client.link.OutOfMemory;
 import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.client.session.LinkDelay;
 import io.fencegate.client.session.writer.WindowPool;
@@ -400,7 +401,7 @@ public final class ClientLoop {
     }
 
     private Error noteError(final Error error) {
-        if (Heap.isExhaustion(error)) {
+        if (OutOfMemory.isCauseOf(error)) {
             isDamaged = true;
         } else if (error instanceof LinkageError && Thread.currentThread() != thread) {
             fail(error);
@@ -510,7 +511,7 @@ public final class ClientLoop {
                 discardClient();
             }
         } catch (final Error error) {
-            if (!Heap.isExhaustion(error)) {
+            if (!OutOfMemory.isCauseOf(error)) {
                 throw error;
             }
             Heap.pause();
