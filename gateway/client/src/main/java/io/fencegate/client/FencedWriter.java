@@ -3,6 +3,7 @@ package io.fencegate.client;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.gateway.WriterErrors;
+import io.fencegate.client.link.ClientLogger;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.OfferCode;
@@ -647,12 +648,9 @@ public final class FencedWriter implements AutoCloseable {
             thread.exit(isOutermost);
         }
         if (unreported > 0) {
-            System.getLogger("io.fencegate.client")
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "A writer was closed with writes that may not be stored: resource="
-                                    + NameText.printable(resource()) + " pending=" + unreported
-                                    + ". Poll it until pending() is 0 before you close it.");
+            ClientLogger.warn("A writer was closed with writes that may not be stored: resource="
+                    + NameText.printable(resource()) + " pending=" + unreported
+                    + ". Poll it until pending() is 0 before you close it.");
         }
     }
 }

@@ -374,11 +374,11 @@ public final class FetchLink implements AutoCloseable {
         private boolean deliver(final CursorRequest request, final FetchedMessage message) {
             try {
                 return request.cursor().onResponse(message);
-            } catch (final OutOfMemoryError full) {
+            } catch (final Error error) {
                 if (request.cursor().records().hasNext()) {
                     request.onProgress();
                 }
-                throw full;
+                throw error;
             }
         }
 

@@ -3,9 +3,9 @@ package io.fencegate.client.link;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Makes an Aeron client's first heartbeat due at once, and so part of the connect. That heartbeat links a string
- * concatenation. If a full heap met it later, no Aeron client of this JVM would work again; see {@link OutOfMemory}.
- * Thread-safe.
+ * Makes an Aeron client's first heartbeat follow its first stream at once, and not half a second after the connect. That
+ * heartbeat links a string concatenation. If a full heap met it, no Aeron client of this JVM would work again; see
+ * {@link OutOfMemory#isAftermath}. Thread-safe.
  */
 final class FirstHeartbeatClock implements NanoClock {
     private volatile long lagNs;

@@ -33,6 +33,12 @@ public final class Libraries {
 
     /** Returns an exception that names the error, the libraries in use and the remedy. */
     public static IllegalStateException explain(final Throwable error) {
+        if (OutOfMemory.isAftermath(error)) {
+            return new IllegalStateException(
+                    "Fencegate needs code that became unusable, probably when the JVM ran out of memory: error=\""
+                            + error + "\". Restart the JVM.",
+                    error);
+        }
         return new IllegalStateException(
                 "Fencegate cannot work with the libraries on the class path: error=\"" + error + '"'
                         + (error.getCause() == null ? "" : " cause=\"" + error.getCause() + '"')

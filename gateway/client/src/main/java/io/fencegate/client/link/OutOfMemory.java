@@ -1,23 +1,22 @@
 package io.fencegate.client.link;
 
-/** Tells the errors that a full heap causes from those that would only recur. Stateless and thread-safe. */
+/** Recognizes a full heap, and the errors that it causes. Thread-safe. */
 public final class OutOfMemory {
     /** Causes can form a cycle. */
     private static final int DEPTH_MAX = 8;
+
+    private static final int PROBE_LENGTH = 256 << 10;
+
+    /** Written so that the compiler keeps the allocation. */
+    private static volatile byte[] probe;
 
     private OutOfMemory() {}
 
     /**
      * Returns whether a full heap has caused a failure, which may be null. The JDK wraps the error if it occurs while a
      * call site is linked or a class is initialized.
-     *
-     * <p>On JDK 25, a string concatenation that was linked on a full heap fails from then on, and names its cause only
-     * the first time. Aeron builds the messages of its timeouts that way, and a new client works without them.
      */
     public static boolean isCauseOf(final Throwable failure) {
-        if (failure instanceof BootstrapMethodError && failure.getCause() == null) {
-            return true;
-        }
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < DEPTH_MAX; depth++) {
             if (cause instanceof OutOfMemoryError) {
@@ -26,5 +25,27 @@ public final class OutOfMemory {
             cause = cause.getCause();
         }
         return false;
+    }
+
+    /**
+     * Returns whether a failure is that of code which an earlier full heap has left unusable for good. That is a class,
+     * or on JDK 25 a string concatenation, which names its cause only the first time.
+     */
+    static boolean isAftermath(final Throwable failure) {
+        return failure instanceof BootstrapMethodError && failure.getCause() == null
+                || failure instanceof NoClassDefFoundError
+                        && String.valueOf(failure.getCause()).contains(OutOfMemoryError.class.getName());
+    }
+
+    /** Returns whether there is room to initialize classes. It allocates that much to find out. */
+    public static boolean hasRoom() {
+        try {
+            probe = new byte[PROBE_LENGTH];
+            return true;
+        } catch (final OutOfMemoryError stillFull) {
+            return false;
+        } finally {
+            probe = null;
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.fencegate.client.relay;
 
+import io.fencegate.client.link.OutOfMemory;
 import io.fencegate.client.login.Login;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.login.LoginRefusal;
@@ -191,7 +192,7 @@ final class ProxySearch {
             tryProxies();
         } catch (final RuntimeException | Error failure) {
             areAllDifferent = false;
-            mayPass = failure instanceof OutOfMemoryError;
+            mayPass = OutOfMemory.isCauseOf(failure);
             problems.add(failure instanceof IllegalArgumentException ? failure.getMessage() : failure.toString());
         } finally {
             done.countDown();

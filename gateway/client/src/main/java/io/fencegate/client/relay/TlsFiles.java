@@ -1,5 +1,6 @@
 package io.fencegate.client.relay;
 
+import io.fencegate.client.link.ClientLogger;
 import javax.net.ssl.SSLContext;
 
 /** Follows a client's TLS files through their renewals. A file that becomes unusable changes nothing. Thread-safe. */
@@ -40,10 +41,7 @@ final class TlsFiles {
         }
         if (!hasWarned) {
             hasWarned = true;
-            System.getLogger("io.fencegate.client")
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "The TLS files are unusable, so their last content is kept. " + unusable.getMessage());
+            ClientLogger.warn("The TLS files are unusable, so their last content is kept. " + unusable.getMessage());
         }
         return lastUsable;
     }

@@ -1,5 +1,6 @@
 package io.fencegate.client.secret;
 
+import io.fencegate.client.link.ClientLogger;
 import io.fencegate.core.login.LoginPlace;
 import java.io.IOException;
 import java.util.Arrays;
@@ -70,10 +71,7 @@ public final class SecretTracker {
         } catch (final IOException | IllegalArgumentException unusable) {
             if (!hasWarned) {
                 hasWarned = true;
-                System.getLogger("io.fencegate.client")
-                        .log(
-                                System.Logger.Level.WARNING,
-                                "The login file is unusable, so its last secret is kept: " + unusable);
+                ClientLogger.warn("The login file is unusable, so its last secret is kept: " + unusable);
             }
         }
     }

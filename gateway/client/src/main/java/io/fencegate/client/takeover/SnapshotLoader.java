@@ -3,6 +3,7 @@ package io.fencegate.client.takeover;
 import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.fetch.CursorRequest;
+import io.fencegate.client.link.ClientLogger;
 import io.fencegate.client.log.LogState;
 import io.fencegate.client.session.reader.FetchCursor;
 import io.fencegate.client.session.reader.LogPosition;
@@ -133,7 +134,7 @@ final class SnapshotLoader {
         final NotReachableException outpaced = outpaced();
         if (!isOutpaced) {
             isOutpaced = true;
-            System.getLogger("io.fencegate.client").log(System.Logger.Level.WARNING, outpaced.getMessage());
+            ClientLogger.warn(outpaced.getMessage());
         }
         throw outpaced;
     }

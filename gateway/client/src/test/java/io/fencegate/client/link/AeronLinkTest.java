@@ -2,6 +2,7 @@ package io.fencegate.client.link;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
@@ -13,7 +14,6 @@ import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.testsupport.Await;
 import java.lang.invoke.StringConcatException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
@@ -84,16 +84,21 @@ class AeronLinkTest {
         }
     }
 
-    /** These are the errors of JDK 25: for the first call of a string concatenation, and for each later one. */
+    /** This is the error of JDK 25 for the first call of such a string concatenation. */
     @Test
     void aMessageThatWasLinkedOnAFullHeapDoesNotEndTheLink() {
         final Throwable spinning = new StringConcatException("Exception while spinning", new OutOfMemoryError());
         final Error first = new BootstrapMethodError(new StringConcatException("Generator failed", spinning));
-        for (final Error error :
-                List.of(first, new BootstrapMethodError("bootstrap method initialization exception"))) {
-            aeron.context().errorHandler().onError(error);
-            assertSame(aeron, link.get());
-        }
+        aeron.context().errorHandler().onError(first);
+        assertSame(aeron, link.get());
+    }
+
+    /** Each later call fails without a cause, and so would each new client that needs it. */
+    @Test
+    void aCallSiteThatHasFailedForGoodEndsTheLink() {
+        final Error repeated = new BootstrapMethodError("bootstrap method initialization exception");
+        aeron.context().errorHandler().onError(repeated);
+        assertSame(repeated, assertThrows(BootstrapMethodError.class, link::get));
     }
 
     private long clientHeartbeatMs() {

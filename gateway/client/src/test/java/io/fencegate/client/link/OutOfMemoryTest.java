@@ -3,6 +3,7 @@ package io.fencegate.client.link;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Which errors a connection outlives. */
@@ -15,6 +16,16 @@ class OutOfMemoryTest {
     @Test
     void aMissingMethodIsNotCausedByIt() {
         assertFalse(OutOfMemory.isCauseOf(new BootstrapMethodError(new NoSuchMethodError())));
+    }
+
+    @Test
+    void codeThatItHasLeftUnusableIsNotBlamedOnTheLibraries() {
+        final Error unusableClass = new NoClassDefFoundError("Could not initialize class Example");
+        unusableClass.initCause(new ExceptionInInitializerError("Exception java.lang.OutOfMemoryError"));
+        for (final Error error : List.of(unusableClass, new BootstrapMethodError("repeated"))) {
+            final String message = Libraries.explain(error).getMessage();
+            assertTrue(message.contains("ran out of memory") && message.endsWith("Restart the JVM."), message);
+        }
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,20 @@ class SecretTrackerTest {
 
         Files.writeString(file, "alice:" + NEW);
         assertEquals(NEW, refuseNext());
+    }
+
+    @Test
+    void aWarningThatCannotBeLoggedChangesNothing() throws IOException {
+        final Logger logger = Logger.getLogger("io.fencegate.client");
+        logger.setFilter(entry -> {
+            throw new NoClassDefFoundError("thrown by the test");
+        });
+        try {
+            Files.delete(file);
+            assertEquals(OLD, refuseNext());
+        } finally {
+            logger.setFilter(null);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.fencegate.client.connection.engine.callback;
 
+import io.fencegate.client.link.ClientLogger;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
@@ -34,11 +35,7 @@ public final class Callbacks {
 
     /** Logs a failure that has no caller to receive it. An uncaught-exception handler might halt the host. */
     public static void report(final String message, final Throwable failure) {
-        try {
-            ClientLog.log(System.Logger.Level.WARNING, message, failure);
-        } catch (final Throwable ignored) {
-            // Nothing else could receive it. A full heap may have left the logger's classes unusable.
-        }
+        ClientLogger.log(System.Logger.Level.WARNING, message, failure);
     }
 
     /** Runs user code on this thread and logs what it throws. */

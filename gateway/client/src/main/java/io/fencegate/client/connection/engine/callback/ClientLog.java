@@ -1,7 +1,7 @@
 package io.fencegate.client.connection.engine.callback;
 
-import io.fencegate.client.connection.engine.jvm.Heap;
 import io.fencegate.client.connection.engine.jvm.RelayLoops;
+import io.fencegate.client.link.ClientLogger;
 import io.fencegate.codecs.text.NameText;
 import java.lang.System.Logger.Level;
 import java.util.EnumMap;
@@ -18,16 +18,12 @@ import java.util.concurrent.TimeUnit;
  * <p>Each topic has its own rate limit, so that a thousand lost locks neither flood the log nor hide their cause.
  */
 public final class ClientLog {
-    private static final System.Logger LOGGER = System.getLogger("io.fencegate.client");
-
     private static final int MESSAGES_MAX = 10;
     private static final int REPORTED_NAMES_MAX = 100;
     private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** In an outage, thousands of connections would each start a thread that waits for the same log handler. */
     private static final Executor SHARED_THREAD = Callbacks.newSerialExecutor();
-
-    private static volatile boolean hasLogged;
 
     /** The kinds of message that share a rate limit. */
     public enum Topic {
@@ -48,17 +44,6 @@ public final class ClientLog {
         this.callbacks = callbacks;
     }
 
-    /**
-     * Logs a message and its failure, which may be null. It is dropped if it would be the first and the heap is full: the
-     * JDK's classes for dates and text could then become unusable, for the application too.
-     */
-    static void log(final Level level, final String message, final Throwable failure) {
-        if (LOGGER.isLoggable(level) && (hasLogged || Heap.hasRoom())) {
-            LOGGER.log(level, message, failure);
-            hasLogged = true;
-        }
-    }
-
     /** Drops all further messages. */
     public synchronized void mute() {
         isMuted = true;
@@ -72,7 +57,7 @@ public final class ClientLog {
     public void warn(final Topic topic, final String message) {
         final String admitted = admit(topic, message);
         if (admitted != null) {
-            Callbacks.runGuarded(() -> log(Level.WARNING, admitted, null));
+            ClientLogger.warn(admitted);
         }
     }
 
@@ -94,7 +79,7 @@ public final class ClientLog {
         if (admitted == null) {
             return;
         }
-        final Runnable logging = () -> log(level, admitted, null);
+        final Runnable logging = () -> ClientLogger.log(level, admitted, null);
         if (RelayLoops.isCrowded()) {
             Callbacks.runGuarded(() -> SHARED_THREAD.execute(logging));
         } else {

@@ -1,5 +1,6 @@
 package io.fencegate.client.connection.engine.jvm;
 
+import io.fencegate.client.link.ClientLogger;
 import io.fencegate.client.link.OutOfMemory;
 import java.io.StringWriter;
 import java.util.concurrent.SynchronousQueue;
@@ -9,10 +10,6 @@ import java.util.concurrent.locks.LockSupport;
 /** Lets the library's threads wait while the application has filled the heap. */
 public final class Heap {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final int PROBE_LENGTH = 256 << 10;
-
-    /** Written so that the compiler keeps the allocation. */
-    private static volatile byte[] probe;
 
     private Heap() {}
 
@@ -20,7 +17,7 @@ public final class Heap {
     public static void prepare() {
         OutOfMemory.isCauseOf(new Error());
         RelayLoops.isCrowded();
-        System.Logger.Level.values();
+        ClientLogger.prepare();
         // The embedded media driver prints its errors to one.
         new StringWriter().flush();
         waitAsIdlePoolThread();
@@ -59,18 +56,6 @@ public final class Heap {
      */
     public static boolean pause() {
         LockSupport.parkNanos(PAUSE_NS);
-        return hasRoom();
-    }
-
-    /** Returns whether there is room to initialize classes. It allocates that much to find out. */
-    public static boolean hasRoom() {
-        try {
-            probe = new byte[PROBE_LENGTH];
-            return true;
-        } catch (final OutOfMemoryError stillFull) {
-            return false;
-        } finally {
-            probe = null;
-        }
+        return OutOfMemory.hasRoom();
     }
 }

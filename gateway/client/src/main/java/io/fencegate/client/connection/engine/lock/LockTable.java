@@ -102,9 +102,9 @@ public final class LockTable implements Task, LoopLocks {
                 updateIfWaiting(waiter, LockSlot::stopWaiting);
                 awaitGrace(waiter);
             }
-        } catch (final InterruptedException | OutOfMemoryError failure) {
+        } catch (final InterruptedException | Error failure) {
             abandon(waiter);
-            report(waiter, false, failure instanceof OutOfMemoryError);
+            report(waiter, false, failure instanceof Error);
             throw failure;
         }
         return outcomeOf(waiter);
@@ -212,8 +212,8 @@ public final class LockTable implements Task, LoopLocks {
             if (!future.deliver(value.apply(tenure)) && tenure != null) {
                 loop.update(() -> cancelMinimum(waiter).drop(tenure.latestHold()));
             }
-        } catch (final OutOfMemoryError full) {
-            future.completeExceptionally(full);
+        } catch (final Error error) {
+            future.completeExceptionally(error);
             abandon(waiter);
         } catch (final RuntimeException failure) {
             future.completeExceptionally(failure);
@@ -224,10 +224,10 @@ public final class LockTable implements Task, LoopLocks {
         final Tenure tenure;
         try {
             tenure = Futures.join(waiter);
-        } catch (final OutOfMemoryError full) {
+        } catch (final Error error) {
             abandon(waiter);
             report(waiter, false, true);
-            throw full;
+            throw error;
         } catch (final RuntimeException failure) {
             report(waiter, false, true);
             throw failure;

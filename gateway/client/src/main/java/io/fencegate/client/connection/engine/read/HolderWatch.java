@@ -5,6 +5,7 @@ import io.fencegate.client.connection.engine.jvm.Heap;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.lease.WatchListener;
+import io.fencegate.client.link.OutOfMemory;
 import io.fencegate.client.session.lease.LeaseEvent;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.core.grant.LeaseEventKind;
@@ -69,7 +70,10 @@ public final class HolderWatch {
                 }
             } catch (final InterruptedException | FencegateException | IllegalStateException failed) {
                 mustRetry = true;
-            } catch (final OutOfMemoryError full) {
+            } catch (final Error error) {
+                if (!OutOfMemory.isCauseOf(error)) {
+                    throw error;
+                }
                 mustRetry = true;
                 Heap.pause();
             }

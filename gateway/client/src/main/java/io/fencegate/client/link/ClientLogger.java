@@ -1,0 +1,37 @@
+package io.fencegate.client.link;
+
+import java.lang.System.Logger.Level;
+
+/** Writes to the logger {@code io.fencegate.client}, and never throws. Thread-safe. */
+public final class ClientLogger {
+    private static final System.Logger LOGGER = System.getLogger("io.fencegate.client");
+
+    private static volatile boolean hasLogged;
+
+    private ClientLogger() {}
+
+    /** Initializes this class and the logger, which a full heap would prevent for good. */
+    public static void prepare() {
+        Level.values();
+    }
+
+    /** Logs a warning without a failure. */
+    public static void warn(final String message) {
+        log(Level.WARNING, message, null);
+    }
+
+    /**
+     * Logs a message and its failure, which may be null. It is dropped if it would be the first and the heap is full: the
+     * JDK's classes for dates and text could then become unusable, for the application too.
+     */
+    public static void log(final Level level, final String message, final Throwable failure) {
+        try {
+            if (LOGGER.isLoggable(level) && (hasLogged || OutOfMemory.hasRoom())) {
+                LOGGER.log(level, message, failure);
+                hasLogged = true;
+            }
+        } catch (final Throwable ignored) {
+            // A log handler is user code, and nothing else could receive its failure.
+        }
+    }
+}
