@@ -5,6 +5,7 @@ import io.fencegate.client.connection.engine.callback.Callbacks;
 import io.fencegate.client.connection.engine.jvm.Heap;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.link.DaemonThreads;
 import io.fencegate.client.link.OutOfMemory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +31,8 @@ public final class Candidate implements AutoCloseable {
         this.loop = loop;
         this.listener = listener;
         this.participants = participants;
-        this.participant = new Participant(new Thread(this::run, "fencegate-candidate-" + lock.name()), this::stop);
+        this.participant =
+                new Participant(DaemonThreads.create("fencegate-candidate-" + lock.name(), this::run), this::stop);
     }
 
     /** {@return whether this candidate is the leader, by this process's clock} */

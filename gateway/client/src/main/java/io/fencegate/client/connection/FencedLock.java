@@ -75,7 +75,7 @@ public class FencedLock implements Lock {
      */
     public HeldLock acquire() throws InterruptedException {
         lockInterruptibly();
-        return held();
+        return handleOfNewHold().orElseThrow();
     }
 
     /**
@@ -86,9 +86,20 @@ public class FencedLock implements Lock {
      * @throws InterruptedException if the thread is interrupted; no lease is left behind
      */
     public Optional<HeldLock> tryAcquire(final Duration wait) throws InterruptedException {
-        return tryLock(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS)
-                ? Optional.of(held())
-                : Optional.empty();
+        return tryLock(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS) ? handleOfNewHold() : Optional.empty();
+    }
+
+    /** A caller that gets no handle, as when the heap is full, would not unlock. */
+    private Optional<HeldLock> handleOfNewHold() {
+        try {
+            return Optional.of(held());
+        } catch (final Error error) {
+            final Tenure tenure = locks.ofCurrentThread(name);
+            if (tenure != null) {
+                tenure.abandonLatestHold();
+            }
+            throw error;
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.fencegate.client.connection;
 
+import io.fencegate.client.connection.engine.lock.LockTable;
 import io.fencegate.client.semaphore.Deadline;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,9 +22,11 @@ import java.util.function.Function;
 public final class FencedLockSet {
     private static final int NAMES_MAX = 1000;
 
+    private final LockTable locks;
     private final List<FencedMutex> mutexes;
 
-    FencedLockSet(final Collection<String> names, final Function<String, FencedMutex> mutexOf) {
+    FencedLockSet(final LockTable locks, final Collection<String> names, final Function<String, FencedMutex> mutexOf) {
+        this.locks = locks;
         final Set<String> distinct = Set.copyOf(names);
         if (distinct.isEmpty() || distinct.size() > NAMES_MAX) {
             throw new IllegalArgumentException("A set has 1 to " + NAMES_MAX + " names: names=" + distinct.size());
@@ -61,8 +64,17 @@ public final class FencedLockSet {
         return mutexes.stream().map(FencedMutex::name).toList();
     }
 
-    /** A lock can be lost during the wait for a later one. Taking it again out of order could deadlock, so all start over. */
     private Optional<HeldLockSet> acquire(final Deadline deadline) throws InterruptedException {
+        try {
+            return acquireInOrder(deadline);
+        } catch (final Error error) {
+            locks.loseAllIfOutOfMemory(error);
+            throw error;
+        }
+    }
+
+    /** A lock can be lost during the wait for a later one. Taking it again out of order could deadlock, so all start over. */
+    private Optional<HeldLockSet> acquireInOrder(final Deadline deadline) throws InterruptedException {
         while (true) {
             final List<HeldLock> held = new ArrayList<>();
             try {

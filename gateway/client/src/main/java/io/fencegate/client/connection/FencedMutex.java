@@ -96,7 +96,7 @@ public final class FencedMutex {
      * @throws InterruptedException if the thread is interrupted; no lease is left behind
      */
     public HeldLock acquire() throws InterruptedException {
-        return new HeldLock(locks.acquire(request, Long.MAX_VALUE), queries);
+        return acquireWithin(Long.MAX_VALUE).orElseThrow();
     }
 
     /**
@@ -110,7 +110,7 @@ public final class FencedMutex {
      * @throws InterruptedException if the thread is interrupted; no lease is left behind
      */
     public Optional<HeldLock> tryAcquire(final Duration wait) throws InterruptedException {
-        return handleOf(locks.acquire(request, TimeUnit.NANOSECONDS.convert(wait)));
+        return acquireWithin(TimeUnit.NANOSECONDS.convert(wait));
     }
 
     /**
@@ -235,7 +235,20 @@ public final class FencedMutex {
         return "FencedMutex[" + NameText.printable(name()) + "]";
     }
 
+    /** A caller that gets no handle, as when the heap is full, could not release the lock. */
+    private Optional<HeldLock> acquireWithin(final long waitNs) throws InterruptedException {
+        final Tenure tenure = locks.acquire(request, waitNs);
+        try {
+            return handleOf(tenure);
+        } catch (final Error error) {
+            if (tenure != null) {
+                tenure.abandonLatestHold();
+            }
+            throw error;
+        }
+    }
+
     private Optional<HeldLock> handleOf(final Tenure tenure) {
-        return Optional.ofNullable(tenure).map(granted -> new HeldLock(granted, queries));
+        return tenure == null ? Optional.empty() : Optional.of(new HeldLock(tenure, queries));
     }
 }

@@ -1,5 +1,6 @@
 package io.fencegate.client.connection;
 
+import io.fencegate.client.connection.engine.lock.LockTable;
 import io.fencegate.client.semaphore.Deadline;
 import io.fencegate.client.semaphore.SemaphoreNames;
 import io.fencegate.client.semaphore.SlotSemaphore;
@@ -25,10 +26,13 @@ import java.util.Optional;
  * <p>Thread-safe. It is not reentrant: each acquire takes another slot.
  */
 public final class FencedSemaphore {
+    private final LockTable table;
     private final SemaphoreNames names;
     private final SlotSemaphore<HeldLock> slots;
 
-    FencedSemaphore(final ConnectionLocks locks, final SemaphoreNames names, final Duration ttl) {
+    FencedSemaphore(
+            final LockTable table, final ConnectionLocks locks, final SemaphoreNames names, final Duration ttl) {
+        this.table = table;
         this.names = names;
         slots = new SlotSemaphore<>(locks, names, ttl);
     }
@@ -66,7 +70,12 @@ public final class FencedSemaphore {
      * @throws InterruptedException if the thread is interrupted
      */
     public boolean changePermits(final Duration wait) throws InterruptedException {
-        return slots.count().change(Deadline.after(wait));
+        try {
+            return slots.count().change(Deadline.after(wait));
+        } catch (final Error error) {
+            table.loseAllIfOutOfMemory(error);
+            throw error;
+        }
     }
 
     /** {@return the semaphore's name} */
@@ -88,6 +97,11 @@ public final class FencedSemaphore {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        return Optional.ofNullable(slots.acquire(deadline)).map(slot -> new Permit(slot.number(), slot.lock()));
+        try {
+            return Optional.ofNullable(slots.acquire(deadline)).map(slot -> new Permit(slot.number(), slot.lock()));
+        } catch (final Error error) {
+            table.loseAllIfOutOfMemory(error);
+            throw error;
+        }
     }
 }

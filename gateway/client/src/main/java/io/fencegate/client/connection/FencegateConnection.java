@@ -240,7 +240,7 @@ public final class FencegateConnection implements AutoCloseable {
         checkName(name);
         checkTtl(ttl);
         return new FencedSemaphore(
-                new ConnectionLocks(locks, queries, timeout), new SemaphoreNames(name, permits), ttl);
+                locks, new ConnectionLocks(locks, queries, timeout), new SemaphoreNames(name, permits), ttl);
     }
 
     /**
@@ -262,7 +262,7 @@ public final class FencegateConnection implements AutoCloseable {
      * @throws IllegalArgumentException if an argument is invalid
      */
     public FencedLockSet lockAll(final Collection<String> names, final Duration ttl) {
-        return new FencedLockSet(names, name -> mutex(name, ttl));
+        return new FencedLockSet(locks, names, name -> mutex(name, ttl));
     }
 
     /**

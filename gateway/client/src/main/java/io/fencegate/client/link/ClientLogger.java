@@ -4,15 +4,19 @@ import java.lang.System.Logger.Level;
 
 /** Writes to the logger {@code io.fencegate.client}, and never throws. Thread-safe. */
 public final class ClientLogger {
-    private static final System.Logger LOGGER = System.getLogger("io.fencegate.client");
+    /** Not set by a static initializer, whose failure would make this class unusable for good. */
+    private static volatile System.Logger logger;
 
     private static volatile boolean hasLogged;
 
     private ClientLogger() {}
 
-    /** Initializes this class and the logger, which a full heap would prevent for good. */
+    /** Initializes the JDK's logging, which a full heap would prevent for good. */
     public static void prepare() {
-        Level.values();
+        if (logger == null) {
+            Level.values();
+            logger = System.getLogger("io.fencegate.client");
+        }
     }
 
     /** Logs a warning without a failure. */
@@ -26,8 +30,11 @@ public final class ClientLogger {
      */
     public static void log(final Level level, final String message, final Throwable failure) {
         try {
-            if (LOGGER.isLoggable(level) && (hasLogged || OutOfMemory.hasRoom())) {
-                LOGGER.log(level, message, failure);
+            if (logger == null && OutOfMemory.hasRoom()) {
+                prepare();
+            }
+            if (logger != null && logger.isLoggable(level) && (hasLogged || OutOfMemory.hasRoom())) {
+                logger.log(level, message, failure);
                 hasLogged = true;
             }
         } catch (final Throwable ignored) {

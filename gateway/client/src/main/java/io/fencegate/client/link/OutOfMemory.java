@@ -5,6 +5,8 @@ public final class OutOfMemory {
     /** Causes can form a cycle. */
     private static final int DEPTH_MAX = 8;
 
+    private static final String UNUSABLE_CLASS = "Could not initialize class";
+
     private static final int PROBE_LENGTH = 256 << 10;
 
     /** Written so that the compiler keeps the allocation. */
@@ -14,7 +16,8 @@ public final class OutOfMemory {
 
     /**
      * Returns whether a full heap has caused a failure, which may be null. The JDK wraps the error if it occurs while a
-     * call site is linked or a class is initialized.
+     * call site is linked or a class is initialized. A class that an earlier full heap has left unusable does not count,
+     * although its error may name that cause: waiting for room would not help.
      */
     public static boolean isCauseOf(final Throwable failure) {
         Throwable cause = failure;
@@ -22,9 +25,16 @@ public final class OutOfMemory {
             if (cause instanceof OutOfMemoryError) {
                 return true;
             }
+            if (cause instanceof NoClassDefFoundError && isOfUnusableClass(cause.getMessage())) {
+                return false;
+            }
             cause = cause.getCause();
         }
         return false;
+    }
+
+    private static boolean isOfUnusableClass(final String message) {
+        return message != null && message.startsWith(UNUSABLE_CLASS);
     }
 
     /**

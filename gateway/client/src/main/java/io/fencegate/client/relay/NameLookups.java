@@ -1,5 +1,6 @@
 package io.fencegate.client.relay;
 
+import io.fencegate.client.link.DaemonThreads;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
@@ -38,9 +39,7 @@ final class NameLookups {
         }
         running.values().removeIf(Future::isDone);
         return running.computeIfAbsent(host, name -> {
-            final Thread thread = new Thread(lookup, "fencegate-proxy-lookup");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.create("fencegate-proxy-lookup", lookup).start();
             return lookup;
         });
     }

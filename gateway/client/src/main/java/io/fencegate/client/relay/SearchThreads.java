@@ -1,5 +1,6 @@
 package io.fencegate.client.relay;
 
+import io.fencegate.client.link.DaemonThreads;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
@@ -23,7 +24,28 @@ final class SearchThreads {
     private final Semaphore slots;
     private final long stallNs;
 
-    private record Waiting(Runnable search, long dueNs) implements Comparable<Waiting> {
+    /** A queued search. It is also the worker's task, so that a full heap cannot lose it on the way there. */
+    private final class Waiting implements Runnable, Comparable<Waiting> {
+        private final Runnable search;
+        private final long dueNs;
+        private boolean hasSlot;
+
+        Waiting(final Runnable search, final long dueNs) {
+            this.search = search;
+            this.dueNs = dueNs;
+        }
+
+        @Override
+        public void run() {
+            try {
+                search.run();
+            } finally {
+                if (hasSlot) {
+                    slots.release();
+                }
+            }
+        }
+
         @Override
         public int compareTo(final Waiting other) {
             return Long.signum(dueNs - other.dueNs);
@@ -49,15 +71,9 @@ final class SearchThreads {
     }
 
     private void dispatch() {
-        final int permits = awaitSlot() ? 1 : 0;
-        final Runnable search = waiting.remove().search();
-        final Runnable task = () -> {
-            try {
-                search.run();
-            } finally {
-                slots.release(permits);
-            }
-        };
+        final boolean hasSlot = awaitSlot();
+        final Waiting task = waiting.remove();
+        task.hasSlot = hasSlot;
         try {
             workers.execute(task);
         } catch (final OutOfMemoryError noThread) {
@@ -68,16 +84,18 @@ final class SearchThreads {
     private boolean awaitSlot() {
         try {
             return slots.tryAcquire(stallNs, TimeUnit.NANOSECONDS);
-        } catch (final InterruptedException fromHost) {
+        } catch (final InterruptedException | OutOfMemoryError cannotWait) {
             return false;
         }
     }
 
     private static Executor newPool(final int threadsMax, final BlockingQueue<Runnable> queue) {
-        return new ThreadPoolExecutor(0, threadsMax, IDLE_MS, TimeUnit.MILLISECONDS, queue, task -> {
-            final Thread thread = new Thread(task, "fencegate-proxy-search");
-            thread.setDaemon(true);
-            return thread;
-        });
+        return new ThreadPoolExecutor(
+                0,
+                threadsMax,
+                IDLE_MS,
+                TimeUnit.MILLISECONDS,
+                queue,
+                task -> DaemonThreads.create("fencegate-proxy-search", task));
     }
 }

@@ -2,6 +2,7 @@ package io.fencegate.client.sequencer;
 
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
+import io.fencegate.client.link.DaemonThreads;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
@@ -21,10 +22,22 @@ final class EgressChannel {
     private final String channel;
     private final String ingressEndpoints;
     private final String host;
+    private final Resolver resolver;
     private CompletableFuture<String> withAddress;
+
+    /** The blocking name service. */
+    @FunctionalInterface
+    interface Resolver {
+        InetAddress resolve(String host) throws UnknownHostException;
+    }
 
     /** Parses an Aeron channel URI, and throws {@link IllegalArgumentException} if it is malformed. */
     EgressChannel(final String channel, final String ingressEndpoints) {
+        this(channel, ingressEndpoints, InetAddress::getByName);
+    }
+
+    EgressChannel(final String channel, final String ingressEndpoints, final Resolver resolver) {
+        this.resolver = resolver;
         this.ingressEndpoints = ingressEndpoints;
         this.channel = channel;
         final String endpoint = ChannelUri.parse(channel).get(CommonContext.ENDPOINT_PARAM_NAME);
@@ -42,9 +55,8 @@ final class EgressChannel {
         }
         if (withAddress == null) {
             final CompletableFuture<String> found = new CompletableFuture<>();
-            final Thread thread = new Thread(() -> found.complete(lookUp()), "fencegate-lookup");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.create("fencegate-lookup", () -> found.complete(lookUp()))
+                    .start();
             withAddress = found;
         }
         return withAddress.getNow(null);
@@ -69,14 +81,14 @@ final class EgressChannel {
         try {
             final InetAddress address = host.equals(ReplyRoute.ANY_HOST)
                     ? ReplyRoute.find(ingressEndpoints).orElseThrow(UnknownHostException::new)
-                    : InetAddress.getByName(host);
+                    : resolver.resolve(host);
             final String text = ReplyRoute.format(address);
             final ChannelUri uri = ChannelUri.parse(channel);
             uri.put(
                     CommonContext.ENDPOINT_PARAM_NAME,
                     text + uri.get(CommonContext.ENDPOINT_PARAM_NAME).substring(host.length()));
             return uri.toString();
-        } catch (final UnknownHostException | RuntimeException unknown) {
+        } catch (final UnknownHostException | RuntimeException | Error failed) {
             // The connection attempt reports the failure.
             return channel;
         }

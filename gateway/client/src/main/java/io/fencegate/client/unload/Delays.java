@@ -1,5 +1,6 @@
 package io.fencegate.client.unload;
 
+import io.fencegate.client.link.DaemonThreads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -10,11 +11,8 @@ import java.util.concurrent.TimeUnit;
  * the class loader of its first caller. Thread-safe.
  */
 public final class Delays {
-    private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(1, task -> {
-        final Thread thread = new Thread(task, "fencegate-timer");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final ScheduledThreadPoolExecutor TIMER =
+            new ScheduledThreadPoolExecutor(1, task -> DaemonThreads.create("fencegate-timer", task));
 
     static {
         TIMER.setRemoveOnCancelPolicy(true);

@@ -19,6 +19,15 @@ class OutOfMemoryTest {
     }
 
     @Test
+    void aClassThatItHasLeftUnusableIsNotWaitedFor() {
+        final Error unusableClass = new NoClassDefFoundError("Could not initialize class Example");
+        unusableClass.initCause(new OutOfMemoryError());
+        assertFalse(OutOfMemory.isCauseOf(unusableClass));
+        assertFalse(OutOfMemory.isCauseOf(new BootstrapMethodError(unusableClass)));
+        assertTrue(Libraries.explain(unusableClass).getMessage().endsWith("Restart the JVM."));
+    }
+
+    @Test
     void codeThatItHasLeftUnusableIsNotBlamedOnTheLibraries() {
         final Error unusableClass = new NoClassDefFoundError("Could not initialize class Example");
         unusableClass.initCause(new ExceptionInInitializerError("Exception java.lang.OutOfMemoryError"));

@@ -67,12 +67,27 @@ class ProxySearchTest {
         assertEquals(1, hanging.get());
     }
 
+    @Test
+    void aSearchThatRunsOutOfMemoryMayBeRepeated() {
+        final Login failing = Login.NONE.reloadingFrom(() -> {
+            throw new InternalError(new OutOfMemoryError());
+        });
+        final ProxySearch search = start(failing, Duration.ofMinutes(1), "healthy");
+        Await.until(search::isDone);
+        assertTrue(search.problems().contains("OutOfMemoryError"), search.problems());
+        assertTrue(search.mayPass());
+    }
+
     private ProxySearch start(final Duration timeout, final String... hosts) {
+        return start(Login.NONE, timeout, hosts);
+    }
+
+    private ProxySearch start(final Login login, final Duration timeout, final String... hosts) {
         final List<InetSocketAddress> proxies = Stream.of(hosts)
                 .map(host -> InetSocketAddress.createUnresolved(host, proxy.getLocalPort()))
                 .toList();
         final ProxyAddresses addresses = new ProxyAddresses(proxies, false, null, null, null);
-        return new ProxySearch(addresses, Login.NONE, 0, null, timeout.toNanos(), 0, null)
+        return new ProxySearch(addresses, login, 0, null, timeout.toNanos(), 0, null)
                 .resolveWith(names)
                 .start(System.nanoTime());
     }

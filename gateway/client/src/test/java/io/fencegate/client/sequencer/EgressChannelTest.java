@@ -40,6 +40,16 @@ class EgressChannelTest {
     }
 
     @Test
+    void aLookupThatRunsOutOfMemoryEnds() {
+        final String channel = "aeron:udp?endpoint=client.test:0";
+        final EgressChannel egress = new EgressChannel(channel, "0=127.0.0.1:9000", host -> {
+            throw new OutOfMemoryError();
+        });
+        Await.until(() -> egress.poll() != null);
+        assertEquals(channel, egress.poll());
+    }
+
+    @Test
     void whatIsNoChannelIsRefused() {
         assertThrows(IllegalArgumentException.class, () -> new EgressChannel("nonsense", ""));
     }

@@ -27,7 +27,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
@@ -38,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A connection in an application that starts early, fills its heap or is unloaded. */
+/** A connection in an application that starts early or is unloaded. */
 @Tag("system")
 @ExtendWith(FencegateExtension.class)
 @Tag("aeron")
@@ -74,17 +73,6 @@ class HostProcessTest {
                 "-Dsun.net.inetaddr.negative.ttl=0");
     }
 
-    @Test
-    @Tag("full")
-    void anElectionOutlivesAFullHeap(final EmbeddedFencegate kit) throws Exception {
-        run(FullHeap.class, kit.udpUrl() + "&ttl=2s", "-Xmx32m");
-    }
-
-    @Test
-    void anElectionOutlivesAHeapThatIsFullWhenACallbackThreadTimesOut(final EmbeddedFencegate kit) throws Exception {
-        run(FullHeap.class, kit.udpUrl() + "&ttl=2s", "-Xmx32m", "-DafterWarmUp=true");
-    }
-
     /** The JDK's method handles cache a record's type: strongly on JDK 17, and later softly, which is no leak. */
     @Test
     @Tag("jdk")
@@ -99,27 +87,7 @@ class HostProcessTest {
     }
 
     private void run(final Class<?> main, final String url, final String... flags) throws Exception {
-        final Path output = directory.resolve("output");
-        final List<String> command = new ArrayList<>(List.of(
-                Jvm.JAVA,
-                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Daeron.dir=" + directory.resolve("aeron"),
-                "-cp",
-                Jvm.CLASS_PATH));
-        command.addAll(List.of(flags));
-        command.addAll(List.of(main.getName(), url));
-        final Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertTrue(process.waitFor(100, TimeUnit.SECONDS), Files.readString(output));
-            assertEquals(0, process.exitValue(), Files.readString(output));
-        } finally {
-            process.destroyForcibly().waitFor();
-        }
+        HostProcess.run(directory, main, url, flags);
     }
 
     /** Starts a connect, and returns once its first attempt has failed. */
@@ -168,53 +136,6 @@ class HostProcessTest {
                 assertEquals(1, gate.read("flag", 0, record -> assertEquals("a", record.text())));
             }
             assertTrue(new Batch().add(new UnsafeBuffer(ByteBuffer.allocateDirect(8)), 0, 8));
-        }
-    }
-
-    /** Keeps its heap full for longer than the TTL. */
-    static final class FullHeap {
-        private static final long FULL_NS = TimeUnit.SECONDS.toNanos(3);
-        private static Object hog;
-
-        private FullHeap() {}
-
-        public static void main(final String[] args) throws Exception {
-            try (FencegateConnection gate = FencegateConnection.connect(args[0])) {
-                final Candidate candidate = gate.election("heap").join(held -> held.write(bytes("elected")));
-                Await.until(() -> gate.read("heap").isPresent());
-                final long token = gate.read("heap").orElseThrow().token();
-                if (Boolean.getBoolean("afterWarmUp")) {
-                    Await.until(FullHeap::areCallbackThreadsIdle);
-                }
-                final long beganNs = System.nanoTime();
-                while (System.nanoTime() - beganNs < FULL_NS) {
-                    fill();
-                }
-                hog = null;
-                Await.until(candidate::isLeader);
-                Await.until(() -> gate.read("heap").orElseThrow().token() > token);
-                gate.mutex("after").acquire().close();
-                Await.until(() -> gate.state() == ConnectionState.CONNECTED);
-            }
-        }
-
-        private static boolean areCallbackThreadsIdle() {
-            return Thread.getAllStackTraces().entrySet().stream()
-                    .filter(thread -> thread.getKey().getName().equals("fencegate-callback"))
-                    .allMatch(thread -> Arrays.stream(thread.getValue())
-                            .anyMatch(frame -> frame.getMethodName().equals("getTask")));
-        }
-
-        private static void fill() {
-            for (int length = 1 << 16; length > 0; length >>= 4) {
-                try {
-                    while (true) {
-                        hog = new Object[] {hog, new byte[length]};
-                    }
-                } catch (final OutOfMemoryError ignored) {
-                    // A smaller array may still fit.
-                }
-            }
         }
     }
 

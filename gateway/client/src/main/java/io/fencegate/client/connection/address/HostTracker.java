@@ -1,5 +1,6 @@
 package io.fencegate.client.connection.address;
 
+import io.fencegate.client.connection.engine.jvm.Heap;
 import io.fencegate.client.link.HostSource;
 import io.fencegate.client.link.ServerList;
 import io.fencegate.client.relay.Topology;
@@ -47,6 +48,11 @@ public final class HostTracker implements HostSource, AutoCloseable {
 
     /** Keeps lists in order. Unlike the tracker's own lock, it is held while a media driver starts. */
     private final Object publishing = new Object();
+
+    private final Runnable round = this::runRound;
+
+    /** Each round schedules the next, so none may be lost to a full heap. */
+    private final Runnable retriedRound = () -> Heap.retry(round);
 
     private final String sequencer;
     private final String gateway;
@@ -105,16 +111,17 @@ public final class HostTracker implements HostSource, AutoCloseable {
     @Override
     public void onMissed() {
         if (!isMissed) {
-            isMissed = true;
             hurry();
         }
     }
 
+    /** In this order, the next call tries again if a full heap has interrupted this one. */
     private synchronized void hurry() {
         if (hurriedRounds == 0) {
-            hurriedRounds = 1;
             schedule(timer == null ? 0 : HURRIED_INTERVAL_NS);
+            hurriedRounds = 1;
         }
+        isMissed = true;
     }
 
     private void schedule(final long meanNs) {
@@ -122,7 +129,7 @@ public final class HostTracker implements HostSource, AutoCloseable {
             timer.cancel(false);
         }
         if (!isClosed) {
-            timer = Delays.schedule(meanNs / 2 + ThreadLocalRandom.current().nextLong(meanNs + 1), this::runRound);
+            timer = Delays.schedule(meanNs / 2 + ThreadLocalRandom.current().nextLong(meanNs + 1), retriedRound);
         }
     }
 
@@ -180,10 +187,12 @@ public final class HostTracker implements HostSource, AutoCloseable {
     /** A host whose name server hangs takes one thread, however long that lasts. */
     private void ask(final HostPort host) {
         if (!asked.contains(host)) {
-            final Thread thread = new Thread(() -> query(host), "fencegate-status");
-            thread.setDaemon(true);
-            thread.start();
-            asked.add(host);
+            try {
+                StatusQuery.runOnNewThread(() -> query(host));
+                asked.add(host);
+            } catch (final OutOfMemoryError noThread) {
+                // The next round asks again.
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.fencegate.client.connection.address;
 
+import io.fencegate.client.link.DaemonThreads;
 import io.fencegate.client.unload.Delays;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -37,9 +38,7 @@ public final class StatusQuery {
 
     /** Runs a task that may wait for a name server. */
     public static void runOnNewThread(final Runnable task) {
-        final Thread thread = new Thread(task, "fencegate-status");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.create("fencegate-status", task).start();
     }
 
     /** Returns the IP address of a server that has just responded, whose name the JVM has therefore cached. */

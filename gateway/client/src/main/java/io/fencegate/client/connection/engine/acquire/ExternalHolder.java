@@ -1,8 +1,8 @@
 package io.fencegate.client.connection.engine.acquire;
 
-import io.fencegate.client.connection.engine.callback.Callbacks;
 import io.fencegate.client.external.ExternalLock;
 import io.fencegate.client.external.LockService;
+import io.fencegate.client.link.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,7 +36,7 @@ final class ExternalHolder {
         this.name = name;
         this.ttl = ttl;
         this.onChange = onChange;
-        thread = Callbacks.daemon("fencegate-lock", () -> run(mayWait));
+        thread = DaemonThreads.create("fencegate-lock", () -> run(mayWait));
         thread.start();
     }
 

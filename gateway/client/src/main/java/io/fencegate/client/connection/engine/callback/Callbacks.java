@@ -1,6 +1,7 @@
 package io.fencegate.client.connection.engine.callback;
 
 import io.fencegate.client.link.ClientLogger;
+import io.fencegate.client.link.DaemonThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
@@ -17,20 +18,13 @@ public final class Callbacks {
             1,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
-            task -> daemon("fencegate-callback", task));
+            task -> DaemonThreads.create("fencegate-callback", task));
     private final OrderedCallbacks completions = new OrderedCallbacks(pool);
     private final ConcurrentCallbacks concurrent;
 
     /** {@code awaitMutex} returns once the loop's mutex has been free. */
     public Callbacks(final Runnable awaitMutex) {
         concurrent = new ConcurrentCallbacks(pool, awaitMutex);
-    }
-
-    public static Thread daemon(final String name, final Runnable task) {
-        final Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((dead, failure) -> report("A Fencegate thread failed", failure));
-        return thread;
     }
 
     /** Logs a failure that has no caller to receive it. An uncaught-exception handler might halt the host. */
@@ -70,7 +64,12 @@ public final class Callbacks {
     /** Returns an executor that runs one callback at a time, in order, however long each blocks. */
     public static Executor newSerialExecutor() {
         return new ThreadPoolExecutor(
-                0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> daemon("fencegate-callback", task));
+                0,
+                1,
+                1,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                task -> DaemonThreads.create("fencegate-callback", task));
     }
 
     public void executeInOrder(final Runnable completion) {

@@ -6,16 +6,25 @@ import java.io.StringWriter;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 
 /** Lets the library's threads wait while the application has filled the heap. */
 public final class Heap {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Linked in advance, because it runs when the heap is full. */
+    private static final BiConsumer<Runnable, Void> RUN = (action, none) -> action.run();
+
+    static {
+        // Loads what a retry needs after its first failure, when there is no room for that.
+        OutOfMemory.isCauseOf(new Error());
+        LockSupport.parkNanos(0);
+    }
+
     private Heap() {}
 
     /** Initializes the classes that a recovery is the first to use. A full heap would make them unusable for good. */
     public static void prepare() {
-        OutOfMemory.isCauseOf(new Error());
         RelayLoops.isCrowded();
         ClientLogger.prepare();
         // The embedded media driver prints its errors to one.
@@ -34,11 +43,16 @@ public final class Heap {
 
     /** Runs an action, and repeats it once there is room if a full heap has interrupted it. */
     public static void retry(final Runnable action) {
+        retry(action, null, RUN);
+    }
+
+    /** Passing the arguments lets the action capture nothing, so that the call does not allocate. */
+    public static <A, B> void retry(final A first, final B second, final BiConsumer<A, B> action) {
         boolean hasRoom = true;
         while (true) {
             try {
                 if (hasRoom) {
-                    action.run();
+                    action.accept(first, second);
                     return;
                 }
             } catch (final Error error) {

@@ -3,11 +3,13 @@ package io.fencegate.client.connection.engine.lock;
 import io.fencegate.client.connection.engine.callback.ClientLog;
 import io.fencegate.client.connection.engine.future.AcquireFuture;
 import io.fencegate.client.connection.engine.future.Futures;
+import io.fencegate.client.connection.engine.jvm.Heap;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.connection.engine.loop.LoopIdle;
 import io.fencegate.client.connection.engine.loop.LoopLocks;
 import io.fencegate.client.connection.engine.loop.Task;
 import io.fencegate.client.connection.engine.loop.Timers;
+import io.fencegate.client.link.OutOfMemory;
 import io.fencegate.client.session.WakeupScheduler;
 import io.fencegate.core.grant.Grant;
 import java.util.ArrayDeque;
@@ -21,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -42,8 +45,10 @@ public final class LockTable implements Task, LoopLocks {
     /** A loop that sleeps on a socket sweeps this long after the last acquire, and then less and less often. */
     private static final long SWEEP_SLEEP_MIN_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Linked in advance, because it also runs when the heap is full. */
+    // These are linked in advance, because they also run when the heap is full.
     private static final Function<Waiter, Tenure> CANCEL_MINIMUM = LockTable::cancelMinimum;
+    private static final BiFunction<LockTable, String, Tenure> OWN_TENURE = LockTable::ownTenure;
+    private static final BiConsumer<AcquireFuture<?>, Error> FAIL = AcquireFuture::completeExceptionally;
 
     /** When the last {@link SingleWrite} ended. It needs no mutex. */
     volatile long singleWriteEndedNs = System.nanoTime() - LoopIdle.LINGER_NS;
@@ -213,10 +218,32 @@ public final class LockTable implements Task, LoopLocks {
                 loop.update(() -> cancelMinimum(waiter).drop(tenure.latestHold()));
             }
         } catch (final Error error) {
-            future.completeExceptionally(error);
-            abandon(waiter);
+            onDeliveryError(waiter, future, error);
         } catch (final RuntimeException failure) {
             future.completeExceptionally(failure);
+        }
+    }
+
+    private void onDeliveryError(final Waiter waiter, final AcquireFuture<?> future, final Error error) {
+        if (future.isDone() && !future.isCompletedExceptionally()) {
+            // The application may have the handle, so it must learn of the loss.
+            loseAllIfOutOfMemory(error);
+            return;
+        }
+        try {
+            abandon(waiter);
+        } finally {
+            Heap.retry(future, error, FAIL);
+        }
+    }
+
+    /**
+     * Loses every lock if a full heap has caused an error. It is for a call that takes several locks, and that may have
+     * been unable to release them.
+     */
+    public void loseAllIfOutOfMemory(final Error error) {
+        if (OutOfMemory.isCauseOf(error)) {
+            loop.markDamaged();
         }
     }
 
@@ -248,10 +275,12 @@ public final class LockTable implements Task, LoopLocks {
 
     /** Returns the calling thread's tenure, even if it is lost, or null. */
     public Tenure ofCurrentThread(final String name) {
-        return loop.locked(slots, name, (all, key) -> {
-            final LockSlot slot = all.get(key);
-            return slot == null ? null : slot.ownedBy(Thread.currentThread());
-        });
+        return loop.locked(this, name, OWN_TENURE);
+    }
+
+    private Tenure ownTenure(final String name) {
+        final LockSlot slot = slots.get(name);
+        return slot == null ? null : slot.ownedBy(Thread.currentThread());
     }
 
     /** Returns the current tenure of a name, or null. Needs the mutex. */

@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * One holding of a lock under one token, from the request for it to its release. A subclass acquires and releases the
@@ -25,6 +26,9 @@ import java.util.function.Consumer;
 public abstract class Tenure {
     /** How long a lost lock still excludes local threads once its holder has seen the loss, and so may never unlock. */
     private static final long UNLOCK_GRACE_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /** Linked in advance, because it also runs when the heap is full. */
+    private static final Function<Tenure, Boolean> DROP_LATEST = tenure -> tenure.drop(tenure.holds.latest());
 
     protected final ClientLoop loop;
     protected final LockSlot slot;
@@ -299,7 +303,13 @@ public abstract class Tenure {
 
     /** Gives up the latest hold. */
     public void release() {
-        release(latestHold());
+        finishRelease(loop.locked(this, DROP_LATEST), 0);
+    }
+
+    /** Gives up the latest hold without waiting or allocating, for a caller that could not be given its handle. */
+    public void abandonLatestHold() {
+        loop.locked(this, DROP_LATEST);
+        loop.wake();
     }
 
     /** Gives up one hold. The last one waits for pending writes and the release, unless the lock was lost. */

@@ -10,6 +10,7 @@ import io.fencegate.client.connection.engine.jvm.RelayLoops;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.link.DaemonThreads;
 import io.fencegate.client.link.Libraries;
 import io.fencegate.client.link.OutOfMemory;
 import io.fencegate.client.sequencer.SequencerLink;
@@ -104,7 +105,7 @@ public final class ClientLoop {
         this.source = source;
         this.timeoutNs = timeout.toNanos();
         relay = source.sleeper() == null ? null : new RelaySleep(this, source.sleeper());
-        thread = Callbacks.daemon(
+        thread = DaemonThreads.create(
                 "fencegate-connection", relay == null ? this::run : () -> RelayLoops.runCounted(this::run));
         idle = new LoopIdle(thread, relay, callerSleep);
         callers = new CallerPolling(this, idle, this::cycleForCaller, callerSleep);
@@ -409,6 +410,12 @@ public final class ClientLoop {
             throw closedException();
         }
         return error;
+    }
+
+    /** Has the loop discard the client and its locks, once the heap has room. It needs no mutex. */
+    public void markDamaged() {
+        isDamaged = true;
+        wake();
     }
 
     /** Whether the client is about to be discarded, so that nothing it reports can be trusted. */
