@@ -159,7 +159,8 @@ abstract class LeasingCommand extends ClientCommand {
             if (client.poll() == 0) {
                 LockSupport.parkNanos(IDLE_NS);
             }
-            if (pending.place() != position) {
+            // The position is 0 again while the acquire is repeated.
+            if (pending.place() != position && pending.place() != 0) {
                 final String message =
                         "waiting for the lease on resource=" + name + ", position " + pending.place() + " in the queue";
                 if (position == 0) {

@@ -43,7 +43,8 @@ import picocli.CommandLine.Parameters;
             "Acquires the lease, renews it while CMD runs, and releases it when CMD exits.",
             "",
             "CMD inherits the standard streams but no other open files. It gets the caller's environment, plus"
-                    + " FENCEGATE_TOKEN and FENCEGATE_TICKET, which write uses by default. If the lease is lost, or cannot"
+                    + " FENCEGATE_TOKEN and FENCEGATE_TICKET, which write uses by default. It does not get --url,"
+                    + " --config or --dir; to connect both, set FENCEGATE_URL. If the lease is lost, or cannot"
                     + " be confirmed for a full time to live, CMD and its descendants get SIGTERM, then SIGKILL after"
                     + " --grace.",
             "",

@@ -305,7 +305,7 @@ public final class ClientErrors {
         return new CommandException(
                 ExitCode.REFUSED,
                 refused.verdict()
-                        + ": the sequencer withholds grants until the leases from before its rebuild have ended"
+                        + ": the sequencer withholds grants until the leases from before its restore or rebuild have ended"
                         + " (sequencer.grant.delay): resource=" + refused.resource() + " remainingMs=" + remainingMs
                         + "; try again after that time",
                 new JsonObject()

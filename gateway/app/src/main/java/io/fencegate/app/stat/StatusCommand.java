@@ -116,7 +116,8 @@ public final class StatusCommand implements Callable<Integer> {
 
     private void printWithheld(final long remainingMs) {
         if (remainingMs > 0) {
-            terminal.print("grants: withheld after a rebuild (sequencer.grant.delay): remainingMs=" + remainingMs);
+            terminal.print(
+                    "grants: withheld after a restore or rebuild (sequencer.grant.delay): remainingMs=" + remainingMs);
         }
     }
 

@@ -164,7 +164,7 @@ final class Survey {
         }
     }
 
-    /** The nodes of one process all report its proxy. */
+    /** The nodes of one process all report its proxy, which has the index of the first. */
     private List<Server> proxiesBeside(final List<HostPort> nodes) {
         final Map<String, Server> proxies = new LinkedHashMap<>();
         for (final HostPort node : nodes) {
@@ -178,7 +178,8 @@ final class Survey {
                                         + proxy.getOrDefault("listen", "").replaceFirst(".*:", ":");
                                 proxies.putIfAbsent(
                                         address,
-                                        new Server(Server.PROXY, 0, proxies.size(), address, hostOf(node), fields));
+                                        new Server(
+                                                Server.PROXY, 0, nodes.indexOf(node), address, hostOf(node), fields));
                             }));
         }
         return List.copyOf(proxies.values());
