@@ -25,7 +25,7 @@ record Explanation(String problem, String advice) {
             "Start at nextOffset or below; a deletion restarts the offsets at 0.");
 
     static final Explanation GRANTS_WITHHELD = new Explanation(
-            "The sequencer withholds grants until the leases from before its rebuild have ended",
+            "The sequencer withholds grants until the leases from before its restore or rebuild have ended",
             "Retry after remainingMs, or acquire with a wait.");
 
     String message(final String details) {

@@ -8,8 +8,10 @@ public final class DaemonThreads {
     public static Thread create(final String name, final Runnable task) {
         final Thread thread = new Thread(task, name);
         thread.setDaemon(true);
+        // The handler may run when the heap is too full to initialize that class.
+        final System.Logger.Level level = System.Logger.Level.WARNING;
         thread.setUncaughtExceptionHandler(
-                (dead, failure) -> ClientLogger.log(System.Logger.Level.WARNING, "A Fencegate thread failed", failure));
+                (dead, failure) -> ClientLogger.log(level, "A Fencegate thread failed", failure));
         return thread;
     }
 }

@@ -17,10 +17,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -106,7 +107,10 @@ class FullHeapTest {
     static final class FailedAcquire implements ConnectionObserver {
         private static final long FULL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-        private final AtomicBoolean isArmed = new AtomicBoolean();
+        /** A set must fail while it holds its first lock. */
+        private final int failingGrant = "set".equals(System.getProperty("kind")) ? 2 : 1;
+
+        private final AtomicInteger grantsLeft = new AtomicInteger();
         private volatile boolean isFull;
 
         public static void main(final String[] args) throws Exception {
@@ -117,7 +121,7 @@ class FullHeapTest {
 
         @Override
         public void onAcquire(final String name, final AcquireOutcome outcome, final long durationNs) {
-            if (outcome == AcquireOutcome.ACQUIRED && isArmed.getAndSet(false)) {
+            if (outcome == AcquireOutcome.ACQUIRED && grantsLeft.decrementAndGet() == 0) {
                 FullHeap.fill();
                 isFull = true;
             }
@@ -147,11 +151,12 @@ class FullHeapTest {
 
         private boolean runsOutOfMemory(final Callable<AutoCloseable> acquire) throws Exception {
             isFull = false;
-            isArmed.set(true);
+            grantsLeft.set(failingGrant);
             final AutoCloseable handle;
             try {
                 handle = acquire.call();
-            } catch (final OutOfMemoryError expected) {
+            } catch (final OutOfMemoryError | CancellationException expected) {
+                // A future is cancelled if there was no room to store its failure.
                 return true;
             } finally {
                 FullHeap.free();

@@ -49,6 +49,24 @@ class MinimumHoldTest {
     }
 
     @Test
+    void aGrantWhoseHandleCouldNotBeMadeHasNoMinimum(final FencegateConnection gate, final FencegateConnection other)
+            throws Exception {
+        gate.mutex("unused").withMinimumHold(HOUR).acquire().tenure().abandonLatestHold();
+        assertTrue(other.mutex("unused").tryAcquire(MINUTE).isPresent());
+    }
+
+    @Test
+    void aFailedReentryKeepsTheMinimum(final FencegateConnection gate, final FencegateConnection other)
+            throws Exception {
+        final FencedLock lock = gate.lock("used").withMinimumHold(HOUR);
+        lock.lock();
+        lock.acquire().tenure().abandonLatestHold();
+        assertEquals(1, lock.holdCount());
+        lock.unlock();
+        assertFalse(other.lock("used").tryLock());
+    }
+
+    @Test
     void waitersGetTheLockAfterTheMinimumAndBeforeTheTtl(
             final FencegateConnection gate, final FencegateConnection other) throws Exception {
         final Duration minimum = Duration.ofMillis(300);

@@ -86,6 +86,7 @@ public final class HostTracker implements HostSource, AutoCloseable {
         this.gateway = gateway;
         this.intervalNs = interval.toNanos();
         this.spareDriver = spareDriver;
+        Heap.prepareRetries();
     }
 
     /** Makes the tracker ask every host for its proxy. */

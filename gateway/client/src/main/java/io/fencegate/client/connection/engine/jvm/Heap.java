@@ -15,21 +15,22 @@ public final class Heap {
     /** Linked in advance, because it runs when the heap is full. */
     private static final BiConsumer<Runnable, Void> RUN = (action, none) -> action.run();
 
-    static {
-        // Loads what a retry needs after its first failure, when there is no room for that.
-        OutOfMemory.isCauseOf(new Error());
-        LockSupport.parkNanos(0);
-    }
-
     private Heap() {}
 
     /** Initializes the classes that a recovery is the first to use. A full heap would make them unusable for good. */
     public static void prepare() {
+        prepareRetries();
         RelayLoops.isCrowded();
         ClientLogger.prepare();
         // The embedded media driver prints its errors to one.
         new StringWriter().flush();
         waitAsIdlePoolThread();
+    }
+
+    /** The part of {@link #prepare()} that {@link #retry} needs. It does not start the JDK's logging, which is slow. */
+    public static void prepareRetries() {
+        OutOfMemory.isCauseOf(new Error());
+        LockSupport.parkNanos(0);
     }
 
     /** Every pool that starts threads on demand needs these classes, the application's too. */

@@ -27,8 +27,9 @@ public abstract class Tenure {
     /** How long a lost lock still excludes local threads once its holder has seen the loss, and so may never unlock. */
     private static final long UNLOCK_GRACE_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /** Linked in advance, because it also runs when the heap is full. */
+    // These are linked in advance, because they also run when the heap is full.
     private static final Function<Tenure, Boolean> DROP_LATEST = tenure -> tenure.drop(tenure.holds.latest());
+    private static final Function<Tenure, Boolean> DROP_UNUSED = Tenure::dropUnused;
 
     protected final ClientLoop loop;
     protected final LockSlot slot;
@@ -308,8 +309,17 @@ public abstract class Tenure {
 
     /** Gives up the latest hold without waiting or allocating, for a caller that could not be given its handle. */
     public void abandonLatestHold() {
-        loop.locked(this, DROP_LATEST);
+        loop.locked(this, DROP_UNUSED);
         loop.wake();
+    }
+
+    /** A lease with another hold or a retainer has been used, and so keeps its minimum hold time. */
+    private boolean dropUnused() {
+        final boolean wasLast = drop(holds.latest());
+        if (wasLast && !holds.needsLease()) {
+            cancelMinimum();
+        }
+        return wasLast;
     }
 
     /** Gives up one hold. The last one waits for pending writes and the release, unless the lock was lost. */
