@@ -52,6 +52,8 @@ tail -n 1 /etc/fencegate/fencegate.properties
 dpkg -P fencegate 2>&1 | sed -n 's/^fencegate: to delete.*, run: //p' >/tmp/delete.sh
 sh /tmp/delete.sh >/dev/null 2>&1
 getent passwd fencegate || echo "deleted, no user"
-find /etc /usr /var -xdev -name '*fencegate*' ! -path '/var/log/*' ! -path '/var/cache/debconf/*'
 INSIDE
-exec chroot "$2/root" sh /tmp/inside.sh
+chroot "$2/root" sh /tmp/inside.sh
+# Prints what the package has left. The machine's own files, such as a checkout under /var, are not among the changes.
+cd "$2/changes"
+find etc usr var -name '*fencegate*' ! -path 'var/log/*' ! -path 'var/cache/debconf/*'
