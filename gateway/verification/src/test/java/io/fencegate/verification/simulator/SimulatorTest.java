@@ -34,6 +34,12 @@ class SimulatorTest {
         assertNull(CheckedRun.of(Plan.of(712_158)).failure());
     }
 
+    /** In this seed, such a leader renews a lease there, which then lasts beyond the last deadline that was reported. */
+    @Test
+    void aRenewalThatNoWatchReportsIsNoViolation() {
+        assertNull(CheckedRun.of(Plan.of(7_008_266)).failure());
+    }
+
     /** In this seed, recovery drops the torn first batch of a resource, whose fence is then reclaimed. */
     @Test
     void aTornBatchDoesNotKeepAFence() {
@@ -44,6 +50,12 @@ class SimulatorTest {
     @Test
     void aLateResponseDoesNotEndTheNextOpen() {
         assertNull(CheckedRun.of(Plan.of(1_017_202)).failure());
+    }
+
+    /** In this seed, the intruder has overheard two batches with the same sequences, each in two parts. */
+    @Test
+    void aReplayDoesNotMixTwoBatches() {
+        assertNull(CheckedRun.of(Plan.of(7_019_606)).failure());
     }
 
     @Test

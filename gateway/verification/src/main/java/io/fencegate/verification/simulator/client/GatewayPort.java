@@ -46,7 +46,7 @@ final class GatewayPort implements SessionPort {
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** Stands for the limit on a message's length. */
-    private static final int PART_COUNT_MAX = 3;
+    static final int PART_COUNT_MAX = 3;
 
     private final Actor client;
     private final List<? extends Actor> gateways;

@@ -11,6 +11,7 @@ import io.fencegate.verification.simulator.gateway.Connection;
 import io.fencegate.verification.simulator.gateway.Reply;
 import io.fencegate.verification.simulator.gateway.Request;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -90,13 +91,37 @@ public final class Intruder extends Actor {
         }
         final int first = random.below(overheard.size());
         hello(overheard.get(first).clientId());
+        final List<Request> parts = new ArrayList<>();
         for (final Request request : overheard.subList(first, overheard.size())) {
+            if (isPartOfBatch(request)) {
+                if (mayMixBatches(parts, request)) {
+                    continue;
+                }
+                parts.add(request);
+            }
             if (request.kind().isAppending()) {
                 context.counters().count(FaultKind.REPLAYED);
                 unsent.add(request.over(connection));
             }
         }
         wake(0);
+    }
+
+    private static boolean isPartOfBatch(final Request request) {
+        return request.kind() == Request.Kind.APPEND && request.log().count() > GatewayPort.PART_COUNT_MAX;
+    }
+
+    /**
+     * A client may reuse a refused batch's sequences in a new session. Parts of both batches in one session would form a
+     * third, which is valid but has no caller that the checkers know.
+     */
+    private static boolean mayMixBatches(final List<Request> earlierParts, final Request part) {
+        final List<Request> ofOtherSessions = earlierParts.stream()
+                .filter(earlier -> earlier.connection() != part.connection())
+                .filter(earlier -> earlier.token() == part.token() && earlier.sequence() == part.sequence())
+                .toList();
+        return !ofOtherSessions.isEmpty()
+                && ofOtherSessions.stream().noneMatch(earlier -> Arrays.equals(earlier.payload(), part.payload()));
     }
 
     private void hello(final long asClient) {

@@ -131,19 +131,20 @@ final class Auditor {
 
     /**
      * A node is about to apply an entry. A snapshot has no watches, so a node that started from one after this client's
-     * watch reports no ends of leases. It can be the first to apply the rest of a term, once it is elected.
+     * watch reports no renewals and no ends of leases. It can be the first to apply the rest of a term, once it is elected.
      *
      * @param restored the position of the snapshot that the node started from, or 0
      */
     void onDelivered(final int position, final LogEntry entry, final int restored) {
-        times.onDelivered(position, entry);
+        final boolean isWatchMissing = restored > 0 && restored >= watchPosition;
+        times.onDelivered(position, entry, isWatchMissing);
         if (position <= audited) {
             return;
         }
         repeats.onEntry(entry, times.logTimeMs(), scheduler.nowNs());
         if (entry.number() == SESSION) {
             watchPosition = position;
-        } else if (restored > 0 && restored >= watchPosition) {
+        } else if (isWatchMissing) {
             doubted.addAll(leases.values());
         }
     }

@@ -58,8 +58,12 @@ final class LeaseTimes {
         reckoned = 0;
     }
 
-    /** A node is about to be told of an entry, the first node of all. */
-    void onDelivered(final int position, final LogEntry entry) {
+    /**
+     * A node is about to be told of an entry, the first node of all.
+     *
+     * @param isWatchMissing whether that node started from a snapshot that was taken after the auditor's watch
+     */
+    void onDelivered(final int position, final LogEntry entry, final boolean isWatchMissing) {
         if (position <= reckoned) {
             return;
         }
@@ -70,8 +74,9 @@ final class LeaseTimes {
         term = entry.term();
         timestampMs = entry.timestamp();
         isWatching &= entry.kind() != LogEntry.Kind.TERM;
-        if (!isWatching && entry.kind() != LogEntry.Kind.TERM && entry.number() != Auditor.SESSION) {
-            // The sequencer had no room for the watch: nobody tells what becomes of these.
+        final boolean isUnwatched = !isWatching || isWatchMissing;
+        if (isUnwatched && entry.kind() != LogEntry.Kind.TERM && entry.number() != Auditor.SESSION) {
+            // The sequencer had no room for the watch, or this node lacks it: nobody tells what becomes of these.
             runs.clear();
         }
         if (entry.kind() == LogEntry.Kind.TIMER && !entry.founds()) {
