@@ -56,23 +56,13 @@ class HostNameTest {
             throws Exception {
         final Path hosts = Files.writeString(
                 directory.resolve("hosts"), "127.0.0.1 localhost shop_locks shop_locks. other_locks\n");
-        final Path output = directory.resolve("output");
         final List<String> command = Jvm.command(
                 Handshakes.class,
                 "-Djdk.net.hosts.file=" + hosts,
                 "-Djdk.tls.client.protocols=" + protocol,
                 "-Dio.netty.handler.ssl.noOpenSsl=" + isJdkProxy);
         command.add(directory.toString());
-        final Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertTrue(process.waitFor(100, TimeUnit.SECONDS), Files.readString(output));
-            assertEquals(0, process.exitValue(), Files.readString(output));
-        } finally {
-            process.destroyForcibly().waitFor();
-        }
+        Jvm.assertSucceeds(command, directory.resolve("output"));
     }
 
     private static TestCertificate certificateFor(final String name) throws Exception {

@@ -1,11 +1,17 @@
 package io.fencegate.testsupport;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
-/** Builds the command lines of child JVMs. */
+/** Builds the command lines of child JVMs, and runs them. */
 public final class Jvm {
     /** The {@code java} program of this JVM. */
     public static final String JAVA =
@@ -28,6 +34,21 @@ public final class Jvm {
         command.addAll(flags);
         command.addAll(List.of("-cp", classPath, main.getName()));
         return command;
+    }
+
+    /** Runs a command with its output in a file, and fails with that output unless it exits with 0 in 100 s. */
+    public static void assertSucceeds(final List<String> command, final Path output)
+            throws IOException, InterruptedException {
+        final Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertTrue(process.waitFor(100, TimeUnit.SECONDS), Files.readString(output));
+            assertEquals(0, process.exitValue(), Files.readString(output));
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
     }
 
     /** Returns this JVM's flags without its agents: a debugger belongs to one process. */

@@ -1,14 +1,9 @@
 package io.fencegate.client.connection;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.fencegate.testsupport.Jvm;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Runs an application in a JVM of its own, with the one flag that the manual asks for. */
 final class HostProcess {
@@ -17,7 +12,6 @@ final class HostProcess {
     /** Passes {@code main} one argument, and fails with its output unless it exits with 0. */
     static void run(final Path directory, final Class<?> main, final String argument, final String... flags)
             throws Exception {
-        final Path output = directory.resolve("output");
         final List<String> command = new ArrayList<>(List.of(
                 Jvm.JAVA,
                 "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
@@ -28,15 +22,6 @@ final class HostProcess {
                 Jvm.CLASS_PATH));
         command.addAll(List.of(flags));
         command.addAll(List.of(main.getName(), argument));
-        final Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertTrue(process.waitFor(100, TimeUnit.SECONDS), Files.readString(output));
-            assertEquals(0, process.exitValue(), Files.readString(output));
-        } finally {
-            process.destroyForcibly().waitFor();
-        }
+        Jvm.assertSucceeds(command, directory.resolve("output"));
     }
 }
