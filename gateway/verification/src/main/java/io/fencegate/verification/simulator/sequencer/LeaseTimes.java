@@ -76,7 +76,7 @@ final class LeaseTimes {
         isWatching &= entry.kind() != LogEntry.Kind.TERM;
         final boolean isUnwatched = !isWatching || isWatchMissing;
         if (isUnwatched && entry.kind() != LogEntry.Kind.TERM && entry.number() != Auditor.SESSION) {
-            // The sequencer had no room for the watch, or this node lacks it: nobody tells what becomes of these.
+            // No renewal or expiry is reported if the sequencer refused the watch, or this node lacks it.
             runs.clear();
         }
         if (entry.kind() == LogEntry.Kind.TIMER && !entry.founds()) {
