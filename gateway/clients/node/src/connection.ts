@@ -223,10 +223,15 @@ export class Connection {
     if (tls) {
       tls.hasTrusted = true;
     }
-    const auth = login && this.secret !== undefined ? [encode(["AUTH", login.name, this.secret])] : [];
-    const naming = this.#isLabelling ? [encode(["CLIENT", "SETNAME", this.#endpoint.label ?? label()])] : [];
     this.#socket.setNoDelay().setKeepAlive(true, KEEP_ALIVE_MS);
-    this.#socket.write(Buffer.concat([...auth, ...naming, encode(["FG.MULTIPLEX"])]));
+    try {
+      const auth = login && this.secret !== undefined ? [encode(["AUTH", login.name, this.secret])] : [];
+      const naming = this.#isLabelling ? [encode(["CLIENT", "SETNAME", this.#endpoint.label ?? label()])] : [];
+      this.#socket.write(Buffer.concat([...auth, ...naming, encode(["FG.MULTIPLEX"])]));
+    } catch (error) {
+      // A buffer may not be available, and an error in a listener would end the process.
+      this.close((error as Error).message);
+    }
   }
 
   #onError(error: Error & { errors?: Error[] }): void {
