@@ -1,7 +1,11 @@
-"""Scenarios in which a gate closes, a call is interrupted, or a process exits."""
+"""Scenarios in which a gate closes or fails, a call is interrupted, or a process exits."""
+
+import subprocess
+import sys
+from pathlib import Path
 
 from harness import PYTHON, TTL, Run, equal, scenario, scenario_with
-from servers import until
+from servers import START_TIMEOUT, until
 
 
 @scenario
@@ -179,3 +183,9 @@ def dropped_gates(run: Run) -> None:
     before = client.threads_and_files()
     client.call("drop_gates", run.name, url=run.servers.url(), count=10)
     until(lambda: client.threads_and_files() < before + 5)
+
+
+@scenario_with(PYTHON, is_heavy=True)
+def failed_allocations(run: Run) -> None:
+    sweep = [sys.executable, str(Path(__file__).with_name("allocations.py")), run.kind, run.servers.url(), run.name]
+    subprocess.run(sweep, check=True, timeout=START_TIMEOUT)

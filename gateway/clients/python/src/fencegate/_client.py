@@ -7,18 +7,18 @@ import threading
 import weakref
 from collections.abc import Callable
 from functools import partial
-from typing import Generic, TypeAlias
+from typing import Generic, TypeVar
 
 from ._errors import GateClosed
 from ._locks import Locks
-from ._native import Job, active_gevent, new_lock
+from ._native import Job, active_gevent, new_lock, new_reentrant_lock
+from ._notifier import Notifier
 from ._pool import Pool
-from ._reactor import Reactor
+from ._reactor import OUT_OF_MEMORY, Reactor
 from ._tasks import Operation, T, Task
 from ._url import Settings
 
-# Runs a job on the caller's event loop or hub, from another thread.
-Dispatcher: TypeAlias = Callable[[Job], object]
+Handle = TypeVar("Handle")
 
 # A wait without a limit could miss a signal, and gevent would take it for a deadlock.
 _MAIN_THREAD_WAIT_SLICE = 1
@@ -53,6 +53,8 @@ class Call(Generic[T]):
             self._results.append((yield from self._operation))
         except _Interrupted:
             return
+        except MemoryError:
+            raise
         except Exception as error:
             self._errors.append(error)
         on_done()
@@ -63,37 +65,18 @@ class Call(Generic[T]):
         elif self._task and not self.is_shielded:
             self._task.step(_Interrupted())
 
-    def result(self) -> T:
+    def result(self, reactor: Reactor) -> T:
         if self._errors:
             raise self._errors.pop()
+        if not self._results:
+            raise _error_of_stopped(reactor)
         return self._results[0]
 
 
-class _Notifier:
-    """Wakes each event loop once per duty cycle. Every wake gives up the interpreter's lock, possibly for long."""
-
-    def __init__(self, reactor: Reactor) -> None:
-        self._reactor = reactor
-        self._batches: dict[Dispatcher, list[tuple[Job, Job]]] = {}
-
-    def add(self, dispatcher: Dispatcher, wake: Job, abandon: Job) -> None:
-        if dispatcher not in self._batches:
-            self._batches[dispatcher] = []
-            self._reactor.deferred.append(partial(self._flush, dispatcher))
-        self._batches[dispatcher].append((wake, abandon))
-
-    def _flush(self, dispatcher: Dispatcher) -> None:
-        batch = self._batches.pop(dispatcher)
-
-        def wake_all() -> None:
-            for wake, _ in batch:
-                wake()
-
-        try:
-            dispatcher(wake_all)
-        except (RuntimeError, ValueError):  # The event loop is closed, or the hub destroyed.
-            for _, abandon in batch:
-                abandon()
+def _error_of_stopped(reactor: Reactor) -> Exception:
+    if reactor.failure == OUT_OF_MEMORY:
+        return MemoryError("The gate ran out of memory, and has lost its locks. Its next call connects again.")
+    return GateClosed()
 
 
 class Client:
@@ -103,8 +86,10 @@ class Client:
         self.reactor = Reactor()
         self.pool = Pool(self.reactor, settings)
         self.locks = Locks(self.reactor, self.pool)
-        self._notifier = _Notifier(self.reactor)
+        self._notifier = Notifier(self.reactor)
+        self.replacing = new_reentrant_lock()
         weakref.finalize(self, self.reactor.post, self.reactor.close).atexit = False  # type: ignore[misc]
+        self.reactor.start(partial(_on_failed, self.locks, self._notifier))
 
     def query(self, operation: Callable[..., Operation[T]], *arguments: object) -> Call[T]:
         """Returns a call that needs no lock. The operation's first argument is the pool."""
@@ -121,43 +106,69 @@ class Client:
         on_done: Job
         if gevent and gevent.getcurrent() is not gevent.get_hub():
             event = importlib.import_module("gevent.event").Event()
-            on_done = partial(
-                self._notifier.add, gevent.get_hub().loop.run_callback_threadsafe, event.set, call.abandon
-            )
-            wait = event.wait
+            dispatcher = gevent.get_hub().loop.run_callback_threadsafe
+            on_done = partial(self._notifier.add, dispatcher, event.set, call)
+            wake, wait = partial(dispatcher, event.set), event.wait
         else:
             latch = new_lock()
             latch.acquire()
             # The release is the duty cycle's last step, so that the caller finds the interpreter's lock free.
-            on_done, wait = partial(self.reactor.deferred.append, latch.release), latch.acquire
+            on_done = partial(self.reactor.deferred.append, latch.release)
+            wake, wait = latch.release, latch.acquire
         try:
+            self._notifier.waiting[call] = wake
             self._start(call, on_done)
             while not wait(timeout=_MAIN_THREAD_WAIT_SLICE if is_main_thread else _WAIT_SLICE):
                 self._check_process()
         except BaseException:
-            self.reactor.post(call.abandon)
+            self._abandon(call)
             raise
-        return call.result()
+        finally:
+            self._notifier.waiting.pop(call, None)
+        return call.result(self.reactor)
 
     async def run_async(self, call: Call[T]) -> T:
         loop = asyncio.get_running_loop()
         done = loop.create_future()
 
         def wake() -> None:
-            if not done.cancelled():
+            if not done.done():
                 done.set_result(None)
 
         try:
-            self._start(call, partial(self._notifier.add, loop.call_soon_threadsafe, wake, call.abandon))
+            self._notifier.waiting[call] = partial(loop.call_soon_threadsafe, wake)
+            self._start(call, partial(self._notifier.add, loop.call_soon_threadsafe, wake, call))
             await done
         except BaseException:
-            self.reactor.post(call.abandon)
+            self._abandon(call)
             raise
-        return call.result()
+        finally:
+            self._notifier.waiting.pop(call, None)
+        return call.result(self.reactor)
+
+    def acquire(self, call: Call[T], handle_of: Callable[[T, "Client"], Handle]) -> Handle:
+        """Runs a call that gets locks, and releases them if their handle cannot be made."""
+        return self._hand_over(call, self.run(call), handle_of)
+
+    async def acquire_async(self, call: Call[T], handle_of: Callable[[T, "Client"], Handle]) -> Handle:
+        return self._hand_over(call, await self.run_async(call), handle_of)
+
+    def _hand_over(self, call: Call[T], granted: T, handle_of: Callable[[T, "Client"], Handle]) -> Handle:
+        try:
+            return handle_of(granted, self)
+        except BaseException:
+            self._abandon(call)
+            raise
 
     def _start(self, call: Call[T], on_done: Job) -> None:
         if not self.reactor.post(partial(call.start, self.reactor, on_done)):
-            raise GateClosed
+            raise _error_of_stopped(self.reactor)
+
+    def _abandon(self, call: Call[T]) -> None:
+        try:
+            self.reactor.post(call.abandon)
+        except MemoryError:
+            self.reactor.on_out_of_memory()
 
     def _check_process(self) -> None:
         """A waiting greenlet survives a fork."""
@@ -165,8 +176,17 @@ class Client:
             raise GateClosed("The call belongs to the parent of this forked process")
 
 
+def _on_failed(locks: Locks, notifier: Notifier) -> None:
+    """Leaves no holder unaware of its loss, and no caller waiting for ever."""
+    locks.report_losses()
+    notifier.wake_after_failure()
+
+
 class Clients:
-    """Gives a forked process a client of its own: the parent's thread is gone, and its IDs would share its leases."""
+    """Gives a forked process a client of its own: the parent's thread is gone, and its IDs would share its leases.
+
+    It also replaces a client that has run out of memory.
+    """
 
     def __init__(self, settings: Settings) -> None:
         self.settings = settings
@@ -177,6 +197,10 @@ class Clients:
         pid = os.getpid()
         if pid not in self._by_pid and not self._is_closed:
             self._by_pid.setdefault(pid, Client(self.settings))
+        if (client := self._by_pid.get(pid)) and client.reactor.failure == OUT_OF_MEMORY and not self._is_closed:
+            with client.replacing:
+                if self._by_pid[pid] is client:
+                    self._by_pid[pid] = Client(self.settings)
         if self._is_closed:
             raise GateClosed
         return self._by_pid[pid]
@@ -184,4 +208,5 @@ class Clients:
     def close(self) -> Client | None:
         """Refuses further calls, and returns the client that the caller has to close."""
         self._is_closed = True
-        return self._by_pid.get(os.getpid())
+        client = self._by_pid.get(os.getpid())
+        return client if client and not client.reactor.failure else None

@@ -59,7 +59,7 @@ class Connection:
         self._next_number = 0
         self._pending: dict[int, tuple[Reply, int]] = {}
         self._probe: Reply | None = None
-        run_aside(self._connect)
+        run_aside(self._connect_or_fail)
 
     @property
     def is_busy(self) -> bool:
@@ -122,8 +122,14 @@ class Connection:
             reply.set()
         self._pending.clear()
 
-    def _connect(self) -> None:
+    def _connect_or_fail(self) -> None:
         """Runs on a thread of its own, because a name server or a file may be slow."""
+        try:
+            self._connect()
+        except MemoryError:
+            self._reactor.on_out_of_memory()
+
+    def _connect(self) -> None:
         settings = self._settings
         try:
             secret = settings.login.next_secret() if settings.login else ""

@@ -2,7 +2,6 @@
 
 import weakref
 from collections.abc import Callable, Sequence
-from functools import partial
 from typing import TypeAlias
 
 from . import _writes
@@ -13,6 +12,20 @@ from ._request import TTL_MIN, check_seconds
 from ._tasks import Operation, T
 
 Payload: TypeAlias = bytes | bytearray | memoryview | str
+
+
+def once(callback: Callable[[LockLost], object]) -> Callable[[LockLost], object]:
+    """Drops all calls but the first, because each lock of a set reports its loss, and a report may be repeated."""
+    uncalled = [callback]
+
+    def call_once(loss: LockLost) -> object:
+        try:
+            first = uncalled.pop()
+        except IndexError:
+            return None
+        return first(loss)
+
+    return call_once
 
 
 class BaseHeldLock:
@@ -83,7 +96,8 @@ class BaseHeldLock:
 
     def _listen(self, listener: Callable[[LockLost], object]) -> None:
         lease = self._lease
-        if not self._client.reactor.post(partial(lease.on_lost, listener)) and (loss := lease.loss()):
+        lease.add_listener(listener)
+        if not self._client.reactor.post(lease.report_loss) and (loss := lease.loss()):
             listener(loss)
 
     def _enter(self) -> None:

@@ -17,7 +17,7 @@ from ._tasks import Event, Limiter, Operation
 
 
 class Lease:
-    """Runs on the reactor, except that any thread may call `loss` and the checks."""
+    """Runs on the reactor, except that any thread may call `loss`, `add_listener` and the checks."""
 
     def __init__(self, pool: Pool, request: LockRequest, reply: Any, sent_at: float) -> None:
         self.pool = pool
@@ -51,6 +51,8 @@ class Lease:
         """Returns why the lock was lost, or None."""
         if self.is_inherited:
             return self._error("LEASE_LOST", "it belongs to the parent of this forked process")
+        if self._loss is None and self.pool.failure and not self.closed.is_set:
+            self._loss = ("LEASE_LOST", self.pool.failure)
         if self._loss is None and monotonic() >= self.deadline and not self.closed.is_set:
             unconfirmed = f"no renewal was confirmed in time (last failure: {self._renewal_failure})"
             self._loss = ("LEASE_LOST", unconfirmed if self.request.renew else "its TTL has passed")
@@ -74,15 +76,15 @@ class Lease:
             self._loss = (verdict, reason)
         self.report_loss()
 
-    def on_lost(self, listener: Callable[[LockLost], object]) -> None:
-        """The listener must not block."""
+    def add_listener(self, listener: Callable[[LockLost], object]) -> None:
+        """The listener must not block. `report_loss` calls it, and calls it again if it has run out of memory."""
         self._listeners.append(listener)
-        self.report_loss()
 
     def report_loss(self) -> None:
         while self._listeners and (loss := self.loss()):
             with suppress(RuntimeError, ValueError):  # Its event loop is closed, or its hub destroyed.
-                self._listeners.pop(0)(loss)
+                self._listeners[0](loss)
+            del self._listeners[0]
 
     def renew(self, deadline: float) -> Operation[None]:
         exchange = Exchange(self.pool, deadline, min(self.pool.timeout, self.ttl) / 3)

@@ -64,7 +64,8 @@ def _acquire_in_order(client: Client, names: list[str], ttl: float, wait: Wait, 
     try:
         for name in names:
             leases.append((yield from client.locks.acquire(wait.request(name, ttl))))
-            leases[-1].on_lost(lambda _: client.reactor.post(interrupt))
+            leases[-1].add_listener(lambda _: client.reactor.post(interrupt))
+            leases[-1].report_loss()
     finally:
         waiting = None
 
@@ -106,18 +107,16 @@ class BaseLockSet(Generic[Held]):
         return f"LockSet(names={self.names!r})"
 
     def _listen(self, listener: Callable[[LockLost], object]) -> None:
-        uncalled = [listener]
-
-        def call_once(loss: LockLost) -> None:
-            if uncalled:
-                uncalled.pop()(loss)
-
         for held in self._members.values():
-            held._listen(call_once)
+            held._listen(listener)
 
     def _enter(self) -> None:
-        for held in self._members.values():
-            held._enter()
+        try:
+            for held in self._members.values():
+                held._enter()
+        except MemoryError:
+            self._client.reactor.on_out_of_memory()
+            raise
 
     def _release(self) -> Call[None]:
         for held in self._members.values():

@@ -76,6 +76,10 @@ class Locks:
         for task in list(self._clean_ups):
             yield task.ended, end
 
+    def report_losses(self) -> None:
+        for lease in self._leases:
+            lease.report_loss()
+
     def _keep(self, lease: Lease) -> Operation[None]:
         self._former.add_lease()
         while not (lease.closed.is_set or lease.loss()):

@@ -42,7 +42,7 @@ def run_aside(job: Job) -> None:
     """Runs a job on a new thread. If none can start, as in an exit handler, it runs on this one."""
     try:
         start_thread(job, ())
-    except RuntimeError:
+    except (RuntimeError, MemoryError):
         job()
 
 
@@ -73,11 +73,18 @@ class _Workers:
     def _run(self) -> None:
         while job := self._take():
             try:
-                job()
-            except SystemExit:
-                pass  # As on any thread, it ends only that job.
-            except BaseException:
-                _logger.exception("A callback failed")
+                _run_logged(job)
+            except MemoryError:
+                continue  # Only a log message is lost.
+
+
+def _run_logged(job: Job) -> None:
+    try:
+        job()
+    except SystemExit:
+        pass  # As on any thread, it ends only that job.
+    except BaseException:
+        _logger.exception("A callback failed")
 
 
 @cache

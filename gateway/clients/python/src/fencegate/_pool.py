@@ -94,6 +94,11 @@ class Pool:
         self._is_trying_spares = False
 
     @property
+    def failure(self) -> str | None:
+        """Why no command is sent any more. Any thread may read it."""
+        return self._reactor.failure
+
+    @property
     def proxy_count(self) -> int:
         return len(self._proxies.order)
 

@@ -10,25 +10,29 @@ from collections import deque
 from contextlib import suppress
 from time import monotonic
 
-from ._errors import GateClosed
 from ._native import Job, log, new_reentrant_lock, original, start_thread, thread_id
 from ._tasks import Scheduler
 
+OUT_OF_MEMORY = "the gate ran out of memory"
+
 _JOBS_PER_CYCLE_MAX = 512
 _SLEEP_MAX = 3600
+_ABORT_PAUSE = 0.01
 
 _new_poller = original("select", "poll")  # Windows has none.
 _select = original("select", "select")
+_sleep = original("time", "sleep")
 _running: set["Reactor"] = set()
 
 
 class Reactor(Scheduler):
-    """Only `post` and the predicates are thread-safe. The thread does not keep the process alive."""
+    """Only `post`, `on_out_of_memory` and the predicates are thread-safe. It does not keep the process alive."""
 
     def __init__(self) -> None:
         super().__init__()
         self.deferred: deque[Job] = deque()  # These run at the end of the duty cycle, which batches system calls.
         self.is_closed = False  # It then stops after its last task.
+        self.failure: str | None = None  # Why it has given up its tasks, and renews no lease.
         self._pid = os.getpid()
         self._thread = 0
         self._inbox: deque[Job] = deque()
@@ -40,7 +44,10 @@ class Reactor(Scheduler):
         receiver, self._waker = (_socket.socket(fileno=end.detach()) for end in socket.socketpair())
         self._waker.setblocking(False)
         self.watch(receiver, lambda: receiver.recv(4096))
-        start_thread(self._run, ())
+
+    def start(self, on_failed: Job) -> None:
+        """`on_failed` runs after a failure, and is repeated if it runs out of memory."""
+        start_thread(self._run, (on_failed,))
 
     def is_current(self) -> bool:
         return bool(thread_id() == self._thread) and not self._is_stopped
@@ -64,6 +71,14 @@ class Reactor(Scheduler):
     def close(self) -> None:
         self.is_closed = True
 
+    def on_out_of_memory(self) -> None:
+        """Makes it fail, for a caller that cannot release its locks. It works without memory."""
+        self.failure = self.failure or OUT_OF_MEMORY
+        try:
+            self.post(self.close)
+        except MemoryError:
+            return  # The thread wakes before its next renewal.
+
     def watch(self, stream: _socket.socket, on_ready: Job, *, has_output: bool = False) -> None:
         self._watched[stream.fileno()] = (stream, on_ready, has_output)
         if self._poller:
@@ -80,18 +95,22 @@ class Reactor(Scheduler):
             stream.close()
         self._watched.clear()
 
-    def _run(self) -> None:
-        self._thread = thread_id()
-        _running.add(self)
+    def _run(self, on_failed: Job) -> None:
         try:
+            self._thread = thread_id()
+            _running.add(self)
             while not self._try_stop():
                 self._run_duty_cycle()
-        except Exception as failure:
-            log(logging.ERROR, "The gate has failed, and is closed", error=failure)
-            self._abort()
-        finally:
-            _running.remove(self)
             self.close_sockets()
+        except MemoryError:
+            self.failure = OUT_OF_MEMORY
+        except Exception as error:
+            self.failure = "the gate has failed"
+            log(logging.ERROR, "The gate has failed, and is closed", error=error)
+        finally:
+            while self.failure and not self._try_abort(on_failed):
+                _sleep(_ABORT_PAUSE)
+            _running.discard(self)
 
     def _try_stop(self) -> bool:
         if self.is_closed and not self.tasks:
@@ -99,16 +118,19 @@ class Reactor(Scheduler):
                 self._is_stopped = not self._inbox
         return self._is_stopped
 
-    def _abort(self) -> None:
-        """Fails all calls, so that no caller waits for ever."""
-        with self._mutex:
-            self.is_closed = self._is_stopped = True
-        while self._inbox:
-            self._inbox.popleft()()
-        for task in list(self.tasks):
-            task.step(GateClosed())
-        while self.deferred:
-            self.deferred.popleft()()
+    def _try_abort(self, on_failed: Job) -> bool:
+        """Returns False if memory is still short. The leases are left to expire, as if the process had died."""
+        try:
+            with self._mutex:
+                self.is_closed = self._is_stopped = True
+            on_failed()
+            self.close_sockets()
+            self._inbox.clear()
+            while self.tasks:
+                self.tasks.pop().discard()
+        except MemoryError:
+            return False
+        return True
 
     def _run_duty_cycle(self) -> None:
         # Timers use the time before the poll, so after a pause the replies that have arrived count first.
@@ -116,6 +138,8 @@ class Reactor(Scheduler):
         self._is_sleeping = True
         ready = self._poll(0 if self._inbox or self.ready else min(max(self.next_deadline() - now, 0), _SLEEP_MAX))
         self._is_sleeping = False
+        if self.failure:
+            raise MemoryError
         for descriptor in ready:
             if watched := self._watched.get(descriptor):
                 watched[1]()

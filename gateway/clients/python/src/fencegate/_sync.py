@@ -8,7 +8,8 @@ from functools import partial
 from . import _reads
 from ._client import Call, Client, Clients
 from ._errors import GateClosed, InDoubt, LockLost
-from ._held import BaseHeldLock, Payload
+from ._held import BaseHeldLock, Payload, once
+from ._lease import Lease
 from ._lock_set import BaseLockSet, acquire_all
 from ._native import active_gevent, call_back
 from ._reads import Cursor, Holder, Record, Waiter
@@ -16,6 +17,16 @@ from ._request import LockRequest
 from ._semaphore import BaseSemaphore, Grant
 from ._tasks import Operation, T
 from ._url import parse
+
+
+def _exit(self: "HeldLock | LockSet", failure: type[BaseException] | None, *_: object) -> None:
+    try:
+        self._client.run(self._release())
+    except GateClosed:
+        pass
+    except MemoryError:
+        self._client.reactor.on_out_of_memory()  # The release may not have started, so the lock must be lost.
+    self._raise_unseen_loss(failure is not None)
 
 
 class HeldLock(BaseHeldLock):
@@ -52,10 +63,7 @@ class HeldLock(BaseHeldLock):
         self._enter()
         return self
 
-    def __exit__(self, failure: type[BaseException] | None, *_: object) -> None:
-        with suppress(GateClosed):
-            self._client.run(self._release())
-        self._raise_unseen_loss(failure is not None)
+    __exit__ = _exit
 
 
 class LockSet(BaseLockSet[HeldLock]):
@@ -73,10 +81,7 @@ class LockSet(BaseLockSet[HeldLock]):
         self._enter()
         return self
 
-    def __exit__(self, failure: type[BaseException] | None, *_: object) -> None:
-        with suppress(GateClosed):
-            self._client.run(self._release())
-        self._raise_unseen_loss(failure is not None)
+    __exit__ = _exit
 
 
 class Permit(HeldLock):
@@ -103,7 +108,7 @@ class Semaphore(BaseSemaphore):
         Raises `PermitsMismatch` if the semaphore has another number of permits.
         """
         client = self._clients.get()
-        return Permit(client.run(self._acquire(client, timeout)), client)
+        return client.acquire(self._acquire(client, timeout), Permit)
 
     def change_permits(self, *, timeout: float | None = None) -> None:
         """Makes this object's number of permits the semaphore's. Callers with another then get `PermitsMismatch`.
@@ -140,7 +145,7 @@ class Gate:
 
     def _acquire(self, request: LockRequest) -> HeldLock:
         client = self._clients.get()
-        return HeldLock(client.run(Call(client.locks.acquire(request), undo=client.locks.discard)), client)
+        return client.acquire(Call(client.locks.acquire(request), undo=client.locks.discard), HeldLock)
 
     def lock_all(self, names: Iterable[str], *, ttl: float | None = None, timeout: float | None = None) -> LockSet:
         """Acquires 1 to 1,000 locks, all or none, within one `timeout`. Callers may list the names in any order.
@@ -148,8 +153,8 @@ class Gate:
         It starts again if one is lost meanwhile, and fails like `lock`. Writes to different names are not atomic.
         """
         client = self._clients.get()
-        leases = client.run(acquire_all(client, names, self._clients.settings.ttl_or_default(ttl), timeout))
-        return LockSet([HeldLock(lease, client) for lease in leases], client)
+        ttl = self._clients.settings.ttl_or_default(ttl)
+        return client.acquire(acquire_all(client, names, ttl, timeout), _set_of)
 
     def semaphore(self, name: str, permits: int, *, ttl: float | None = None) -> Semaphore:
         """Returns a semaphore with 1 to 1,000 permits, which are the locks `name/0`, `name/1` and so on.
@@ -220,9 +225,14 @@ class Gate:
         self.close()
 
 
+def _set_of(leases: list[Lease], client: Client) -> LockSet:
+    return LockSet([HeldLock(lease, client) for lease in leases], client)
+
+
 def _listener(callback: Callable[[LockLost], object]) -> Callable[[LockLost], object]:
     """Returns a function that runs the callback off the reactor."""
     _refuse_coroutine(callback)
+    callback = once(callback)
     if gevent := active_gevent():
         return partial(gevent.get_hub().loop.run_callback_threadsafe, gevent.spawn, callback)
     return lambda loss: call_back(partial(callback, loss))

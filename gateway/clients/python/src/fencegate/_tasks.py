@@ -9,6 +9,7 @@ import logging
 import math
 from collections import OrderedDict, deque
 from collections.abc import Callable, Generator
+from contextlib import suppress
 from time import monotonic
 from typing import Any, TypeAlias, TypeVar
 
@@ -86,6 +87,8 @@ class Task:
             event, deadline = self._operation.throw(error) if error else next(self._operation)
             while event.is_set:
                 event, deadline = next(self._operation)
+        except MemoryError:
+            raise  # It may have left shared state half changed, so it ends all tasks.
         except Exception as end:
             if not isinstance(end, StopIteration) and end is not error:
                 log(logging.ERROR, "A background task failed", error=end)
@@ -98,6 +101,11 @@ class Task:
         event.waiters[self] = None
         if deadline < math.inf:
             self._timer = self._scheduler.start_timer(self, deadline)
+
+    def discard(self) -> None:
+        """Ends the operation without running its handlers for errors. The scheduler must not be used again."""
+        with suppress(Exception):
+            self._operation.close()
 
     def _stop_waiting(self) -> None:
         if self._event:

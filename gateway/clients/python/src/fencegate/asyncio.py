@@ -12,7 +12,7 @@ from contextlib import asynccontextmanager, suppress
 from . import _reads
 from ._client import Call, Client, Clients
 from ._errors import GateClosed, InDoubt, LockLost
-from ._held import BaseHeldLock, Payload
+from ._held import BaseHeldLock, Payload, once
 from ._lease import Lease
 from ._lock_set import BaseLockSet, acquire_all
 from ._reads import Cursor, Holder, Record, Waiter
@@ -24,6 +24,16 @@ from ._url import parse
 __all__ = ["Gate", "HeldLock", "LockSet", "Permit", "Semaphore", "connect"]
 
 _callbacks: set["asyncio.Task[None]"] = set()  # The event loop holds its tasks only weakly.
+
+
+async def _exit(self: "HeldLock | LockSet", failure: type[BaseException] | None, *_: object) -> None:
+    try:
+        await self._client.run_async(self._release())
+    except GateClosed:
+        pass
+    except MemoryError:
+        self._client.reactor.on_out_of_memory()  # The release may not have started, so the lock must be lost.
+    self._raise_unseen_loss(failure is not None)
 
 
 class HeldLock(BaseHeldLock):
@@ -62,10 +72,7 @@ class HeldLock(BaseHeldLock):
         self._enter()
         return self
 
-    async def __aexit__(self, failure: type[BaseException] | None, *_: object) -> None:
-        with suppress(GateClosed):
-            await self._client.run_async(self._release())
-        self._raise_unseen_loss(failure is not None)
+    __aexit__ = _exit
 
 
 class LockSet(BaseLockSet[HeldLock]):
@@ -83,10 +90,7 @@ class LockSet(BaseLockSet[HeldLock]):
         self._enter()
         return self
 
-    async def __aexit__(self, failure: type[BaseException] | None, *_: object) -> None:
-        with suppress(GateClosed):
-            await self._client.run_async(self._release())
-        self._raise_unseen_loss(failure is not None)
+    __aexit__ = _exit
 
 
 class Permit(HeldLock):
@@ -109,7 +113,7 @@ class Semaphore(BaseSemaphore):
     async def acquire(self, *, timeout: float | None = None) -> Permit:
         """Waits for a free slot, like `fencegate.Semaphore.acquire`."""
         client = self._clients.get()
-        return Permit(await client.run_async(self._acquire(client, timeout)), client)
+        return await client.acquire_async(self._acquire(client, timeout), Permit)
 
     @asynccontextmanager
     async def permit(self, *, timeout: float | None = None) -> AsyncIterator[Permit]:
@@ -149,7 +153,7 @@ class Gate:
 
     async def _acquire(self, request: LockRequest) -> HeldLock:
         client = self._clients.get()
-        return HeldLock(await client.run_async(Call(client.locks.acquire(request), undo=client.locks.discard)), client)
+        return await client.acquire_async(Call(client.locks.acquire(request), undo=client.locks.discard), HeldLock)
 
     @asynccontextmanager
     async def lock(
@@ -170,8 +174,8 @@ class Gate:
     ) -> LockSet:
         """Acquires locks, all or none, like `fencegate.Gate.lock_all`. Writes to different names are not atomic."""
         client = self._clients.get()
-        leases = await client.run_async(acquire_all(client, names, self._clients.settings.ttl_or_default(ttl), timeout))
-        return LockSet([HeldLock(lease, client) for lease in leases], client)
+        ttl = self._clients.settings.ttl_or_default(ttl)
+        return await client.acquire_async(acquire_all(client, names, ttl, timeout), _set_of)
 
     @asynccontextmanager
     async def lock_all(
@@ -239,9 +243,14 @@ class Gate:
                 await client.run_async(Call(client.locks.close(), is_shielded=True))
 
 
+def _set_of(leases: list[Lease], client: Client) -> LockSet:
+    return LockSet([HeldLock(lease, client) for lease in leases], client)
+
+
 def _listener(callback: Callable[[LockLost], object]) -> Callable[[LockLost], object]:
     """Returns a function that runs the callback on the running event loop."""
     loop = asyncio.get_running_loop()
+    callback = once(callback)
 
     async def call(loss: LockLost) -> None:
         if inspect.isawaitable(result := callback(loss)):
