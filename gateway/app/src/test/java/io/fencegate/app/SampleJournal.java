@@ -25,7 +25,12 @@ final class SampleJournal implements AutoCloseable, RecoveryHandler {
     private final Journal journal;
 
     SampleJournal(final Path directory, final int segmentLength) {
-        journal = Journal.open(new JournalConfig(directory, segmentLength, 0, 64 << 20), this);
+        this(directory, segmentLength, JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
+    }
+
+    /** The fence log must have room for all fences. Each command that opens the journal reads all of it. */
+    SampleJournal(final Path directory, final int segmentLength, final int fenceLogReserveLength) {
+        journal = Journal.open(new JournalConfig(directory, segmentLength, 0, fenceLogReserveLength), this);
     }
 
     void at(final Instant time) {

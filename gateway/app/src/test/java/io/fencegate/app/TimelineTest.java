@@ -114,7 +114,7 @@ class TimelineTest {
         final int tenures = kept == null ? 30_000 : 100_000;
         final int writes = kept == null ? 2 : 99;
         final Path journalDirectory = kept == null ? directory.resolve("journal") : Path.of(kept);
-        try (SampleJournal journal = new SampleJournal(journalDirectory, 64 << 20)) {
+        try (SampleJournal journal = new SampleJournal(journalDirectory, 64 << 20, 64 << 20)) {
             for (int token = 1; token <= tenures; token++) {
                 final int handle = (token - 1) % (kept == null ? 2000 : 100);
                 final String padding = kept == null ? "<".repeat(110) : "";
