@@ -35,6 +35,9 @@ final class LeaseTimes {
         private int ticksOver;
         private boolean isReleased;
 
+        /** It may have been renewed, or have ended, without a report. Its deadline is then only a lower bound. */
+        private boolean isUnreported;
+
         Run(final long token, final long deadlineMs) {
             this.token = token;
             this.deadlineMs = deadlineMs;
@@ -74,10 +77,13 @@ final class LeaseTimes {
         term = entry.term();
         timestampMs = entry.timestamp();
         isWatching &= entry.kind() != LogEntry.Kind.TERM;
-        final boolean isUnwatched = !isWatching || isWatchMissing;
-        if (isUnwatched && entry.kind() != LogEntry.Kind.TERM && entry.number() != Auditor.SESSION) {
-            // No renewal or expiry is reported if the sequencer refused the watch, or this node lacks it.
-            runs.clear();
+        if (entry.kind() != LogEntry.Kind.TERM && entry.number() != Auditor.SESSION) {
+            if (!isWatching) {
+                // No renewal or expiry is reported if the sequencer refused the watch.
+                runs.clear();
+            } else if (isWatchMissing) {
+                runs.values().forEach(run -> run.isUnreported = true);
+            }
         }
         if (entry.kind() == LogEntry.Kind.TIMER && !entry.founds()) {
             runs.forEach(this::onTick);
@@ -89,7 +95,7 @@ final class LeaseTimes {
     }
 
     private void onTick(final String resource, final Run run) {
-        if (run.deadlineMs <= logTimeMs && ++run.ticksOver > TICKS_MAX) {
+        if (!run.isUnreported && run.deadlineMs <= logTimeMs && ++run.ticksOver > TICKS_MAX) {
             say("a lease outlives its time", resource, run);
         }
     }
@@ -109,6 +115,7 @@ final class LeaseTimes {
         if (releasedTokens.add(token) && run != null && run.token == token) {
             final Run released = new Run(token, logTimeMs + delayMs);
             released.isReleased = true;
+            released.isUnreported = run.isUnreported;
             runs.put(resource, released);
         }
     }
