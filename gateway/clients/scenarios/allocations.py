@@ -24,7 +24,7 @@ import fencegate
 import fencegate.asyncio
 
 TTL = 2
-SHORT_TTL = 0.3  # A round outlasts its first renewal.
+SHORT_TTL = 0.3  # For the rounds that wait for a renewal.
 WAIT = 30
 PACKAGE = os.path.dirname(fencegate.__file__)
 WORKLOADS = ("lock", "set", "semaphore", "renewal")
@@ -35,7 +35,7 @@ BLOCK_METHODS = {"__aenter__", "__aexit__", "__exit__", "_exit"}  # No context m
 class Injector:
     """Raises `MemoryError` at one new call site in each round.
 
-    A lasting shortage then also fails the recovery's sites: the caller's in each round, and other threads' once.
+    In a lasting shortage, the calls after that fail too: on the caller's thread in each round, and elsewhere only once.
     """
 
     def __init__(self, *, is_lasting: bool) -> None:
@@ -65,7 +65,7 @@ class Injector:
 
 
 def allocates(function: Any) -> bool:
-    """A plain function of the package or of this file fails only in its own calls."""
+    """Calling a plain Python function needs no memory. The calls inside it are failed one by one."""
     if isinstance(function, partial):
         return allocates(function.func)
     name, code = getattr(function, "__name__", ""), getattr(function, "__code__", None)
@@ -80,7 +80,7 @@ def is_caller() -> bool:
 
 
 def site_of(frame: FrameType | None) -> tuple[object, ...]:
-    """On the caller's thread a site is the whole stack. The event loop's callbacks have none, as asyncio fails too."""
+    """On the caller's thread a site is the whole stack. Callbacks of asyncio have no site: it cannot repeat them."""
     stack = []
     while frame and frame.f_code.co_filename.startswith((PACKAGE, contextlib.__file__)):
         stack.append((frame.f_code, frame.f_lasti))
@@ -176,7 +176,7 @@ class Sweep:
             await self._until(partial(self._is_free, name), f"{name} is still taken")
 
     async def _run_round(self, workload: str, injector: Injector) -> bool:
-        """Returns whether an allocation has failed."""
+        """Returns False once the workload has run undisturbed."""
         faulthandler.dump_traceback_later(2 * WAIT, exit=True)
         name = f"{self._prefix}/{len(self._names)}"
         self._names.append(name)
@@ -184,16 +184,17 @@ class Sweep:
         injector.arm()
         try:
             if workload == "renewal":
-                await self._api.sleep(SHORT_TTL / 2)
+                end = time.monotonic() + SHORT_TTL
+                await self._until(lambda: injector.has_failed or time.monotonic() > end, "the clock has stopped")
             else:
                 await self._api.use(workload, name, self._handles)
-        except (MemoryError, fencegate.LockLost):
+        except (MemoryError, fencegate.LockLost, fencegate.InDoubt):
             pass
         finally:
             injector.is_armed = False
         # A later round that loses all locks would hide one that this round has left.
         await self._until(lambda: not bystander.is_held or self._is_free(name), f"{name} is still renewed")
-        return injector.has_failed
+        return injector.has_failed or not bystander.is_held
 
     async def _add_bystander(self, name: str, ttl: float) -> Any:
         try:

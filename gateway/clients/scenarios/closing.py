@@ -189,3 +189,9 @@ def dropped_gates(run: Run) -> None:
 def failed_allocations(run: Run) -> None:
     sweep = [sys.executable, str(Path(__file__).with_name("allocations.py")), run.kind, run.servers.url(), run.name]
     subprocess.run(sweep, check=True, timeout=START_TIMEOUT)
+
+
+@scenario_with(("sync",))
+def lack_of_memory(run: Run) -> None:
+    cases = [sys.executable, str(Path(__file__).with_name("shortages.py")), run.servers.url(), run.name]
+    subprocess.run(cases, check=True, timeout=START_TIMEOUT)

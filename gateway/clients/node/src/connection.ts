@@ -229,7 +229,7 @@ export class Connection {
       const naming = this.#isLabelling ? [encode(["CLIENT", "SETNAME", this.#endpoint.label ?? label()])] : [];
       this.#socket.write(Buffer.concat([...auth, ...naming, encode(["FG.MULTIPLEX"])]));
     } catch (error) {
-      // A buffer may not be available, and an error in a listener would end the process.
+      // Allocating a buffer may fail, and an error in a listener would end the process.
       this.close((error as Error).message);
     }
   }

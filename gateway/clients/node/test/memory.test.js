@@ -15,7 +15,7 @@ const WORKLOADS = {
   semaphore: async (gate) => (await gate.semaphore("a", 1).acquire()).release(),
 };
 
-/** Fails the package's allocation with this index. The result shows whether it came to that. */
+/** Fails the package's allocation with this index. The result shows whether that allocation was reached. */
 function failAllocation(context, index) {
   const outcome = { hasFailed: false };
   let count = 0;

@@ -39,6 +39,7 @@ class Call(Generic[T]):
         self, operation: Operation[T], *, undo: Callable[[T], object] | None = None, is_shielded: bool = False
     ) -> None:
         self.is_shielded = is_shielded
+        self.error_of_failure: Callable[[str], Exception] | None = None  # Gets the reason why the reactor has failed.
         self._operation = operation
         self._undo = undo
         self._task: Task | None = None
@@ -69,14 +70,15 @@ class Call(Generic[T]):
         if self._errors:
             raise self._errors.pop()
         if not self._results:
-            raise _error_of_stopped(reactor)
+            raise self.error_of_stopped(reactor)
         return self._results[0]
 
-
-def _error_of_stopped(reactor: Reactor) -> Exception:
-    if reactor.failure == OUT_OF_MEMORY:
-        return MemoryError("The gate ran out of memory, and has lost its locks. Its next call connects again.")
-    return GateClosed()
+    def error_of_stopped(self, reactor: Reactor) -> Exception:
+        if reactor.failure and self.error_of_failure:
+            return self.error_of_failure(reactor.failure)
+        if reactor.failure == OUT_OF_MEMORY:
+            return MemoryError("The gate ran out of memory, and has lost its locks")
+        return GateClosed()
 
 
 class Client:
@@ -153,6 +155,22 @@ class Client:
     async def acquire_async(self, call: Call[T], handle_of: Callable[[T, "Client"], Handle]) -> Handle:
         return self._hand_over(call, await self.run_async(call), handle_of)
 
+    def close(self) -> None:
+        try:
+            self.run(Call(self.locks.close(), is_shielded=True))
+        except GateClosed:
+            pass
+        except MemoryError:
+            self.reactor.on_out_of_memory()
+
+    async def close_async(self) -> None:
+        try:
+            await self.run_async(Call(self.locks.close(), is_shielded=True))
+        except GateClosed:
+            pass
+        except MemoryError:
+            self.reactor.on_out_of_memory()
+
     def _hand_over(self, call: Call[T], granted: T, handle_of: Callable[[T, "Client"], Handle]) -> Handle:
         try:
             return handle_of(granted, self)
@@ -162,7 +180,7 @@ class Client:
 
     def _start(self, call: Call[T], on_done: Job) -> None:
         if not self.reactor.post(partial(call.start, self.reactor, on_done)):
-            raise _error_of_stopped(self.reactor)
+            raise call.error_of_stopped(self.reactor)
 
     def _abandon(self, call: Call[T]) -> None:
         try:
@@ -177,9 +195,9 @@ class Client:
 
 
 def _on_failed(locks: Locks, notifier: Notifier) -> None:
-    """Leaves no holder unaware of its loss, and no caller waiting for ever."""
-    locks.report_losses()
+    """The callers come first, because a loss callback that has no thread of its own may wait for one of them."""
     notifier.wake_after_failure()
+    locks.report_losses()
 
 
 class Clients:
@@ -208,5 +226,4 @@ class Clients:
     def close(self) -> Client | None:
         """Refuses further calls, and returns the client that the caller has to close."""
         self._is_closed = True
-        client = self._by_pid.get(os.getpid())
-        return client if client and not client.reactor.failure else None
+        return self._by_pid.get(os.getpid())

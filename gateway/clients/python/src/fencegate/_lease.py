@@ -52,7 +52,7 @@ class Lease:
         if self.is_inherited:
             return self._error("LEASE_LOST", "it belongs to the parent of this forked process")
         if self._loss is None and self.pool.failure and not self.closed.is_set:
-            self._loss = ("LEASE_LOST", self.pool.failure)
+            self._loss = ("IN_DOUBT" if self.writing.holders else "LEASE_LOST", self.pool.failure)
         if self._loss is None and monotonic() >= self.deadline and not self.closed.is_set:
             unconfirmed = f"no renewal was confirmed in time (last failure: {self._renewal_failure})"
             self._loss = ("LEASE_LOST", unconfirmed if self.request.renew else "its TTL has passed")
@@ -77,7 +77,7 @@ class Lease:
         self.report_loss()
 
     def add_listener(self, listener: Callable[[LockLost], object]) -> None:
-        """The listener must not block. `report_loss` calls it, and calls it again if it has run out of memory."""
+        """The listener must not block. `report_loss` calls it, and repeats the call after a `MemoryError`."""
         self._listeners.append(listener)
 
     def report_loss(self) -> None:

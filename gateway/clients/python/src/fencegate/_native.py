@@ -8,14 +8,17 @@ import sys
 from collections import deque
 from collections.abc import Callable
 from functools import cache, partial
+from time import monotonic
 from typing import Any, TypeAlias
 
 Job: TypeAlias = Callable[[], object]
 
+RESTART_DELAY = 0.5  # A thread that lacks the memory for its first call ends silently, and is then started again.
 _CALLBACK_THREADS_MAX = 32
 _EXIT_WAIT = 1
 
 _logger = logging.getLogger("fencegate")
+_unstarted: set["_Start"] = set()
 
 
 def original(module: str, name: str) -> Any:
@@ -38,12 +41,55 @@ def active_gevent() -> Any:
     return sys.modules["gevent"] if monkey and monkey.is_module_patched("socket") else None
 
 
-def run_aside(job: Job) -> None:
-    """Runs a job on a new thread. If none can start, as in an exit handler, it runs on this one."""
-    try:
-        start_thread(job, ())
-    except (RuntimeError, MemoryError):
+class _Start:
+    """A job that runs once, on the first thread that gets to it."""
+
+    def __init__(self, job: Job) -> None:
+        self.tried_at = monotonic()
+        self.pending = new_lock()
+        self.pending.acquire()
+        self._unclaimed = [job]
+
+    def run(self) -> None:
+        _unstarted.discard(self)
+        try:
+            job = self._unclaimed.pop()
+        except IndexError:
+            return
+        self.pending.release()
         job()
+
+    def run_aside(self) -> None:
+        try:
+            self.tried_at = monotonic()
+            start_thread(self.run, ())
+        except (RuntimeError, MemoryError):
+            self.run()
+
+
+def start_and_confirm(job: Job) -> None:
+    """Returns once a new thread runs the job, or the interpreter is exiting and runs no other threads."""
+    start = _Start(job)
+    start_thread(start.run, ())
+    while not (sys.is_finalizing() or start.pending.acquire(timeout=RESTART_DELAY)):
+        start_thread(start.run, ())
+
+
+def run_aside(job: Job) -> None:
+    """Runs a job on a new thread, without waiting for that. If none can start, as in an exit handler, it runs here."""
+    start = _Start(job)
+    _unstarted.add(start)
+    start.run_aside()
+
+
+def restart_stalled() -> bool:
+    """Starts another thread for each job of `run_aside` that is late. Returns whether any has not yet begun."""
+    if not _unstarted:
+        return False
+    for start in _unstarted.copy():
+        if monotonic() - start.tried_at >= RESTART_DELAY:
+            start.run_aside()
+    return True
 
 
 class _Workers:
@@ -61,7 +107,10 @@ class _Workers:
             if self._count == self._count_max:
                 return
             self._count += 1
-        run_aside(self._run)
+        try:
+            run_aside(self._run)
+        except MemoryError:
+            self._run()
 
     def _take(self) -> Job | None:
         with self._mutex:
@@ -108,3 +157,7 @@ def _flush_log() -> None:
     flushed.acquire()
     _workers(os.getpid(), 1).submit(flushed.release)
     flushed.acquire(timeout=_EXIT_WAIT)
+
+
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_unstarted.clear)

@@ -20,7 +20,8 @@ class Notifier:
     """Wakes each event loop once per duty cycle. Every wake gives up the interpreter's lock, possibly for long."""
 
     def __init__(self, reactor: Reactor) -> None:
-        self.waiting: dict[Awaited, Job] = {}  # With what wakes its caller if the reactor fails. Any thread may add.
+        # Maps each call to the function that wakes its caller after a failure of the reactor. Any thread may change it.
+        self.waiting: dict[Awaited, Job] = {}
         self._reactor = reactor
         self._batches: dict[Dispatcher, list[tuple[Job, Awaited]]] = {}
 
@@ -32,7 +33,7 @@ class Notifier:
 
     def wake_after_failure(self) -> None:
         for call, wake in self.waiting.copy().items():
-            with suppress(RuntimeError, ValueError):  # It is awake, or its event loop is closed, or its hub destroyed.
+            with suppress(RuntimeError, ValueError):  # The caller is already awake, or its event loop or hub is gone.
                 wake()
             self.waiting.pop(call, None)
 

@@ -8,9 +8,19 @@ import socket
 import sys
 from collections import deque
 from contextlib import suppress
+from functools import partial
 from time import monotonic
 
-from ._native import Job, log, new_reentrant_lock, original, start_thread, thread_id
+from ._native import (
+    RESTART_DELAY,
+    Job,
+    log,
+    new_reentrant_lock,
+    original,
+    restart_stalled,
+    start_and_confirm,
+    thread_id,
+)
 from ._tasks import Scheduler
 
 OUT_OF_MEMORY = "the gate ran out of memory"
@@ -26,7 +36,7 @@ _running: set["Reactor"] = set()
 
 
 class Reactor(Scheduler):
-    """Only `post`, `on_out_of_memory` and the predicates are thread-safe. It does not keep the process alive."""
+    """Its thread does not keep the process alive. Only `post`, `on_out_of_memory` and predicates are thread-safe."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -47,7 +57,7 @@ class Reactor(Scheduler):
 
     def start(self, on_failed: Job) -> None:
         """`on_failed` runs after a failure, and is repeated if it runs out of memory."""
-        start_thread(self._run, (on_failed,))
+        start_and_confirm(partial(self._run, on_failed))
 
     def is_current(self) -> bool:
         return bool(thread_id() == self._thread) and not self._is_stopped
@@ -72,7 +82,7 @@ class Reactor(Scheduler):
         self.is_closed = True
 
     def on_out_of_memory(self) -> None:
-        """Makes it fail, for a caller that cannot release its locks. It works without memory."""
+        """Fails the reactor, for a caller that cannot release its locks. It works even if allocations fail."""
         self.failure = self.failure or OUT_OF_MEMORY
         try:
             self.post(self.close)
@@ -119,7 +129,7 @@ class Reactor(Scheduler):
         return self._is_stopped
 
     def _try_abort(self, on_failed: Job) -> bool:
-        """Returns False if memory is still short. The leases are left to expire, as if the process had died."""
+        """Returns False while memory is short, or a callback has not begun. The leases are left to expire."""
         try:
             with self._mutex:
                 self.is_closed = self._is_stopped = True
@@ -128,15 +138,16 @@ class Reactor(Scheduler):
             self._inbox.clear()
             while self.tasks:
                 self.tasks.pop().discard()
+            return not restart_stalled()
         except MemoryError:
             return False
-        return True
 
     def _run_duty_cycle(self) -> None:
         # Timers use the time before the poll, so after a pause the replies that have arrived count first.
         now = monotonic()
+        sleep_max = RESTART_DELAY if restart_stalled() else _SLEEP_MAX
         self._is_sleeping = True
-        ready = self._poll(0 if self._inbox or self.ready else min(max(self.next_deadline() - now, 0), _SLEEP_MAX))
+        ready = self._poll(0 if self._inbox or self.ready else min(max(self.next_deadline() - now, 0), sleep_max))
         self._is_sleeping = False
         if self.failure:
             raise MemoryError

@@ -2,7 +2,6 @@
 
 import inspect
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import suppress
 from functools import partial
 
 from . import _reads
@@ -215,8 +214,7 @@ class Gate:
         A `with` block or a leader's job loses its lock, but nobody else gets it until that ends, for at most one TTL.
         """
         if client := self._clients.close():
-            with suppress(GateClosed):
-                client.run(Call(client.locks.close(), is_shielded=True))
+            client.close()
 
     def __enter__(self) -> "Gate":
         return self

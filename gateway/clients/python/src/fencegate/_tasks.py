@@ -103,7 +103,7 @@ class Task:
             self._timer = self._scheduler.start_timer(self, deadline)
 
     def discard(self) -> None:
-        """Ends the operation without running its handlers for errors. The scheduler must not be used again."""
+        """Ends the operation, of which only the `finally` blocks run. The scheduler must not be used again."""
         with suppress(Exception):
             self._operation.close()
 

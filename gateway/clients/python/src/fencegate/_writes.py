@@ -22,6 +22,12 @@ def on_interrupted(lease: Lease) -> None:
     lease.lose("IN_DOUBT", "a write was interrupted, and may have been stored")
 
 
+def error_of_failure(lease: Lease, reason: str) -> InDoubt:
+    """For a write that the gate has given up with all its other calls. Runs on the caller's thread."""
+    lease.is_loss_seen = True
+    return InDoubt("IN_DOUBT", f"The write may have been stored: resource={lease.name} reason={reason}")
+
+
 def append(lease: Lease, payloads: list[bytes], if_next: int | None) -> Operation[int]:
     offset = lease.next_offset
     # The proxy would take an earlier offset for a repeat, and accept it if the payload were the same.

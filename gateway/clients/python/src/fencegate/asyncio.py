@@ -239,8 +239,7 @@ class Gate:
         A `with` block or a leader's job loses its lock, but nobody else gets it until that ends, for at most one TTL.
         """
         if client := self._clients.close():
-            with suppress(GateClosed):
-                await client.run_async(Call(client.locks.close(), is_shielded=True))
+            await client.close_async()
 
 
 def _set_of(leases: list[Lease], client: Client) -> LockSet:
@@ -270,14 +269,19 @@ def _listener(callback: Callable[[LockLost], object]) -> Callable[[LockLost], ob
 async def _run_until_lost(job: Awaitable[T], held: HeldLock) -> "asyncio.Future[T]":
     """Returns the job's task once it has ended. The caller's cancellation is passed on, and awaited."""
     task = asyncio.ensure_future(job)
-    held.on_lost(lambda _: task.cancel())
     cancellation = None
-    while not task.done():
-        try:
-            await asyncio.wait([task])
-        except asyncio.CancelledError as cancelled:
-            cancellation = cancelled
-            task.cancel()
+    try:
+        held.on_lost(lambda _: task.cancel())
+        while not task.done():
+            try:
+                await asyncio.wait([task])
+            except asyncio.CancelledError as cancelled:
+                cancellation = cancelled
+                task.cancel()
+    except MemoryError:
+        held._client.reactor.on_out_of_memory()  # A release would let a successor start before the job has stopped.
+        task.cancel()
+        raise
     if cancellation:
         raise cancellation
     return task

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * One thread runs out of memory at a chosen point. A heap that is really full, as in {@link FullHeapTest}, also reaches the
- * connection's loop, whose recovery would hide a missing one here.
+ * connection's loop, which then loses all locks. That would hide whether the failed thread cleans up.
  */
 @Tag("system")
 @ExtendWith(FencegateExtension.class)
@@ -56,7 +56,7 @@ class FailedAllocationTest {
         assertTrue(other.semaphore("change", 2).changePermits(WAIT));
     }
 
-    /** A pool starts another thread when one of its own blocks, and passes a failure of that on to the blocked one. */
+    /** When a worker blocks, its pool starts a spare thread. If that fails, the worker gets the error. */
     @Test
     void aFailedWaitLeavesTheQueue(final FencegateConnection gate, final FencegateConnection other) throws Exception {
         final HeldLock first = other.mutex("wait").acquire();
