@@ -68,7 +68,8 @@ def callback_without_a_thread_that_waits_for_a_caller(url: str, name: str) -> No
     with fencegate.connect(url) as gate:
         gate.lock(name, ttl=TTL).on_lost(on_lost)
         no_threads = mock.patch("fencegate._native.start_thread", side_effect=RuntimeError)
-        with no_threads, failing_replies():
+        no_locks = mock.patch("fencegate._native.new_lock", side_effect=RuntimeError)
+        with no_threads, no_locks, failing_replies():
             with suppress(MemoryError):
                 gate.holder(name)
             has_returned.set()

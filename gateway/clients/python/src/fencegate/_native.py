@@ -46,8 +46,6 @@ class _Start:
 
     def __init__(self, job: Job) -> None:
         self.tried_at = monotonic()
-        self.pending = new_lock()
-        self.pending.acquire()
         self._unclaimed = [job]
 
     def run(self) -> None:
@@ -56,7 +54,6 @@ class _Start:
             job = self._unclaimed.pop()
         except IndexError:
             return
-        self.pending.release()
         job()
 
     def run_aside(self) -> None:
@@ -69,9 +66,16 @@ class _Start:
 
 def start_and_confirm(job: Job) -> None:
     """Returns once a new thread runs the job, or the interpreter is exiting and runs no other threads."""
-    start = _Start(job)
+    pending = new_lock()
+    pending.acquire()
+
+    def confirm_and_run() -> None:
+        pending.release()
+        job()
+
+    start = _Start(confirm_and_run)
     start_thread(start.run, ())
-    while not (sys.is_finalizing() or start.pending.acquire(timeout=RESTART_DELAY)):
+    while not (sys.is_finalizing() or pending.acquire(timeout=RESTART_DELAY)):
         start_thread(start.run, ())
 
 
