@@ -36,10 +36,15 @@ class Call(Generic[T]):
     """
 
     def __init__(
-        self, operation: Operation[T], *, undo: Callable[[T], object] | None = None, is_shielded: bool = False
+        self,
+        operation: Operation[T],
+        *,
+        undo: Callable[[T], object] | None = None,
+        is_shielded: bool = False,
+        error_of_failure: Callable[[str], Exception] | None = None,
     ) -> None:
         self.is_shielded = is_shielded
-        self.error_of_failure: Callable[[str], Exception] | None = None  # Gets the reason why the reactor has failed.
+        self._error_of_failure = error_of_failure  # Gets the reason why the reactor has failed.
         self._operation = operation
         self._undo = undo
         self._task: Task | None = None
@@ -74,8 +79,8 @@ class Call(Generic[T]):
         return self._results[0]
 
     def error_of_stopped(self, reactor: Reactor) -> Exception:
-        if reactor.failure and self.error_of_failure:
-            return self.error_of_failure(reactor.failure)
+        if reactor.failure and self._error_of_failure:
+            return self._error_of_failure(reactor.failure)
         if reactor.failure == OUT_OF_MEMORY:
             return MemoryError("The gate ran out of memory, and has lost its locks")
         return GateClosed()

@@ -83,9 +83,11 @@ class BaseHeldLock:
     def _write(self, write: Operation[T]) -> Call[T]:
         lease = self._lease
         lease.check_held()
-        call = Call(_writes.in_order(lease, write), undo=lambda _: _writes.on_interrupted(lease))
-        call.error_of_failure = lambda reason: _writes.error_of_failure(lease, reason)
-        return call
+        return Call(
+            _writes.in_order(lease, write),
+            undo=lambda _: _writes.on_interrupted(lease),
+            error_of_failure=lambda reason: _writes.error_of_failure(lease, reason),
+        )
 
     def _extend(self, ttl: float) -> Call[None]:
         check_seconds("ttl", ttl, TTL_MIN)
