@@ -84,6 +84,19 @@ def close_that_fails(url: str, name: str) -> None:
     assert not held.is_held
 
 
+def close_that_cannot_start(url: str, name: str) -> None:
+    async def close_async() -> None:
+        async with fencegate.asyncio.connect(url) as gate:
+            held = await gate.acquire(f"{name}/asyncio", ttl=WAIT)
+        assert not held.is_held
+
+    with mock.patch("fencegate._locks.Locks.close", side_effect=MemoryError):
+        with fencegate.connect(url) as gate:
+            held = gate.lock(name, ttl=WAIT)
+        assert not held.is_held
+        asyncio.run(close_async())
+
+
 def asyncio_leader_that_cannot_await_its_job(url: str, name: str) -> None:
     async def lead() -> None:
         async with fencegate.asyncio.connect(url) as gate:
@@ -102,6 +115,7 @@ def main(url: str, name: str) -> None:
         leader_whose_write_is_in_doubt,
         callback_without_a_thread_that_waits_for_a_caller,
         close_that_fails,
+        close_that_cannot_start,
         asyncio_leader_that_cannot_await_its_job,
     ):
         faulthandler.dump_traceback_later(WAIT, exit=True)
