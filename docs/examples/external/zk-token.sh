@@ -5,7 +5,8 @@ set -eu
 fail() { echo "zk-token.sh: $1" >&2; exit 1; }
 [ $# -ge 2 ] || fail "usage: zk-token.sh SERVER NODE [ROOT]"
 server=$1 node=$2 root=${3:-/fencegate}
-zk() { zkCli.sh -server "$server" "$@"; }
+# Without -waitforconnection, zkCli.sh may print its connection event in the middle of a line of the reply.
+zk() { zkCli.sh -server "$server" -waitforconnection "$@"; }
 
 # Read the issuer before the lock node, so that a former holder cannot pick up a new offset.
 reply=$(zk get -s "$root/issuer") || fail "cannot read $root/issuer; create it in zkCli.sh with: create $root/issuer NAME"

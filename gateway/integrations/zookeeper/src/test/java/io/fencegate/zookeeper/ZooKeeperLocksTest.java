@@ -130,7 +130,7 @@ class ZooKeeperLocksTest extends LockServiceContract {
         set("/cli/locks/orders", "");
         final Path zkCli = Files.writeString(
                 tools.resolve("zkCli.sh"),
-                "#!/bin/sh\nexec \"$JAVA\" -XX:TieredStopAtLevel=1 org.apache.zookeeper.ZooKeeperMain \"$@\"\n");
+                "#!/bin/sh\nexec \"$JAVA\" -XX:TieredStopAtLevel=1 " + LateEventCli.class.getName() + " \"$@\"\n");
         assertTrue(zkCli.toFile().setExecutable(true));
         final Process session = start(tools, zkCli.toString(), "-server", address());
         try (Writer input = session.outputWriter()) {
