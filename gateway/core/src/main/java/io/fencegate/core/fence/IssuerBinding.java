@@ -28,10 +28,15 @@ public final class IssuerBinding {
         tokenHighest = fences.reclaimedToken();
         for (int handle = 0; handle < fences.size(); handle++) {
             if (!fences.isVacant(handle) && fences.token(handle) >= floor) {
-                hasForeignFence |= !allows(fences.seal(handle));
+                hasForeignFence |= !allows(fences.seal(handle)) && !isStoredByScript(fences.seal(handle));
                 onRaised(fences.token(handle), fences.seal(handle));
             }
         }
+    }
+
+    /** Up to 0.5.0, a bare number could bind a journal of any kind. Such a journal keeps that issuer. */
+    private boolean isStoredByScript(final long seal) {
+        return mark == UNBOUND && rule.isExternal() && rule.issuer() == null && seal == Issuer.UNNAMED.mark();
     }
 
     /** {@return whether the table had a fence of an issuer that the rule does not allow} */

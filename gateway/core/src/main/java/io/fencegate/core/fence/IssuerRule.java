@@ -15,7 +15,6 @@ public record IssuerRule(Issuer.Kind kind, Issuer issuer) {
     public static final IssuerRule SEQUENCER = new IssuerRule(null, null);
 
     private static final String SEQUENCER_TEXT = "sequencer";
-    private static final long UNNAMED_MARK = Issuer.UNNAMED.mark();
 
     /**
      * Checks that the issuer is of the kind.
@@ -49,7 +48,7 @@ public record IssuerRule(Issuer.Kind kind, Issuer issuer) {
     }
 
     /**
-     * Checks a grant's issuer. A rule that names only a kind also allows {@link Issuer#UNNAMED}.
+     * Checks a grant's issuer.
      *
      * @param seal of the grant
      * @return whether a journal may be bound to that issuer
@@ -58,7 +57,7 @@ public record IssuerRule(Issuer.Kind kind, Issuer issuer) {
         if (kind == null) {
             return !Issuer.isMark(seal);
         }
-        return issuer == null ? Issuer.isMark(seal, kind) || seal == UNNAMED_MARK : seal == issuer.mark();
+        return issuer == null ? Issuer.isMark(seal, kind) : seal == issuer.mark();
     }
 
     @Override

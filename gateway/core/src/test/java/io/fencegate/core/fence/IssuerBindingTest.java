@@ -63,6 +63,24 @@ class IssuerBindingTest {
     }
 
     @Test
+    void aBareNumberBindsOnlyAJournalOfCounters() {
+        assertTrue(bind("counter").allows(Issuer.UNNAMED.mark()));
+        assertFalse(bind("etcd").allows(Issuer.UNNAMED.mark()));
+        assertFalse(bind("zookeeper").allows(Issuer.UNNAMED.mark()));
+    }
+
+    @Test
+    void aStoredJournalThatABareNumberHasBoundKeepsItsIssuer() {
+        raise(1, Issuer.UNNAMED.mark());
+
+        assertFalse(bind("etcd").hasForeignFence());
+        assertTrue(bind("etcd").allows(Issuer.UNNAMED.mark()));
+        assertFalse(bind("etcd").allows(FIRST));
+        assertTrue(bind("etcd:first").hasForeignFence());
+        assertTrue(bind("sequencer").hasForeignFence());
+    }
+
+    @Test
     void countersAreNotOrderedAcrossResources() {
         raise(1, Issuer.UNNAMED.mark());
 

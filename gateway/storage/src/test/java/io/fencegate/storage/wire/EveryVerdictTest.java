@@ -100,7 +100,7 @@ class EveryVerdictTest {
         fixture.launch();
         try (WireClient alice = fixture.welcomed(ALICE)) {
             meet(Verdict.WRONG_ISSUER, open(alice, "orders", T1));
-            alice.sendOpen("bills", T1, Issuer.UNNAMED.mark());
+            alice.sendOpen("bills", T1, Issuer.parse("etcd:main").mark());
             meet(Verdict.WRONG_PARTITION, alice.reply());
         }
     }
