@@ -99,10 +99,10 @@ class ServerSettingsTest {
 
     @Test
     void doctorWarnsOfWhatIsUnfitForProduction() {
-        assertEquals(List.of("durability", "retention", "logins"), warnings(""));
-        assertEquals(
-                List.of("durability", "retention", "seal-key", "logins"),
-                warnings(" --set sequencer.members=127.0.0.1:13110"));
+        assertEquals(List.of("retention", "logins"), warnings(""));
+        assertEquals(List.of("durability", "retention", "logins"), warnings(" --set journal.durability=process"));
+        assertEquals(List.of("durability", "retention", "logins"), warnings(" --set sequencer.durability=process"));
+        assertEquals(List.of("retention", "seal-key", "logins"), warnings(" --set sequencer.members=127.0.0.1:13110"));
         final String secret = directory.resolve("secret").toString();
         final String cluster = " --members " + MEMBERS + " --secret " + secret;
         assertEquals(List.of("retention", "seal-key"), warnings(cluster));

@@ -294,7 +294,7 @@ class UsageTest {
 
         assertEquals(0, command.exitCode(), command.err());
         assertTrue(command.out().lines().anyMatch(line -> line.matches("client\\.timeout=7s +# --set;.*")));
-        assertTrue(command.out().lines().anyMatch(line -> line.matches("journal\\.durability=process +# default;.*")));
+        assertTrue(command.out().lines().anyMatch(line -> line.matches("journal\\.durability=disk +# default;.*")));
         assertTrue(command.out().lines().anyMatch(line -> line.matches("threads\\.mode=shared +# profile laptop;.*")));
     }
 

@@ -39,8 +39,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Conditional writes, atomic batches, trims and {@link #nextOffset()} need a gateway that has offsets. Any other
  * refuses them with {@code UNSUPPORTED}.
  *
- * <p>An acknowledged write survives a crash of the gateway process. It is guaranteed to survive power loss only if the
- * gateway runs with {@code journal.durability=disk}, which is not the default.
+ * <p>An acknowledged write is on disk, unless the gateway runs with {@code journal.durability=process}.
  *
  * <p>The writer makes progress only in {@link #poll}, {@link FencegateClient#poll()} and blocking calls. It is not
  * thread-safe: use it on its client's thread.
@@ -283,8 +282,7 @@ public final class FencedWriter implements AutoCloseable {
     }
 
     /**
-     * Writes one record and blocks until the gateway acknowledges it. With the default durability the record then
-     * survives a crash of the gateway process, but may not survive power loss. If the session is lost, the writer
+     * Writes one record and blocks until the gateway acknowledges it. If the session is lost, the writer
      * reconnects and resends the record only if the gateway does not have it.
      *
      * @param payload the record's bytes

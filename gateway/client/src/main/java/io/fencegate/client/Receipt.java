@@ -5,8 +5,8 @@ import io.fencegate.core.grant.Verdict;
 import java.util.Objects;
 
 /**
- * The acknowledgement of a write. The record survives a crash of the gateway process; surviving power loss requires
- * {@code journal.durability=disk}.
+ * The acknowledgement of a write. The record is on disk, unless the gateway runs with
+ * {@code journal.durability=process}.
  *
  * <p>Immutable and thread-safe. Equality ignores the offset, which only some gateways report.
  *

@@ -24,7 +24,7 @@ import org.agrona.concurrent.AgentRunner;
  * A gateway running in this process. It checks fencing tokens and appends accepted writes to its journal. It starts its
  * own threads and needs a running Aeron media driver.
  *
- * <p>With the default durability, an acknowledged write survives a process crash but not power loss; see
+ * <p>With the default durability, an acknowledged write survives a process crash and power loss; see
  * {@link io.fencegate.storage.durability.Durability}.
  *
  * <p>Launch and close it on one thread. Any thread may call the getters.

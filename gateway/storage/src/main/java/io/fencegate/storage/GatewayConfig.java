@@ -132,8 +132,8 @@ public record GatewayConfig(
     }
 
     /**
-     * Creates the default configuration: IPC only, shared threading, no seal key and no login. Its durability is
-     * {@link Durability#PROCESS}, which does not survive power loss.
+     * Creates the default configuration: IPC only, shared threading, no seal key and no login. Writes are
+     * synced before they are acknowledged.
      *
      * @param aeronDirectory the directory of a running media driver
      * @param journal the journal's configuration
@@ -144,7 +144,7 @@ public record GatewayConfig(
                 aeronDirectory,
                 Endpoints.ipc(),
                 journal,
-                Durability.PROCESS,
+                Durability.DISK,
                 FenceLimits.DEFAULT,
                 SessionLimits.DEFAULT,
                 Threading.SHARED,

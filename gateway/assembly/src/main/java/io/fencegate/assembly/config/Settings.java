@@ -83,12 +83,12 @@ public final class Settings {
     /** A member syncs to disk, so {@code replicated} is read as DISK; see {@link #isReplicated}. */
     public static final Setting<Durability> JOURNAL_DURABILITY = new Setting<>(
             "journal.durability",
-            "process",
+            "disk",
             Settings::readDurability,
-            "Failure that an accepted write survives. process:"
-                    + " a gateway crash (kill -9), but not power loss. disk:"
-                    + " power loss too, because the write is synced before it is acknowledged. replicated:"
-                    + " also the loss of a minority of 3 or 5 gateway members, with their disks.");
+            "Failure that an accepted write survives. disk:"
+                    + " a crash or power loss, because the write is synced before it is acknowledged. replicated:"
+                    + " also the loss of a minority of 3 or 5 gateway members, with their disks. process:"
+                    + " only a gateway crash (kill -9), for the lowest latency.");
 
     public static final Setting<Integer> JOURNAL_CEILING_HEADROOM = new Setting<>(
             "journal.ceiling.headroom",
@@ -379,10 +379,10 @@ public final class Settings {
 
     public static final Setting<Durability> SEQUENCER_DURABILITY = new Setting<>(
             "sequencer.durability",
-            "process",
+            "disk",
             Readers.choice(Durability.class),
-            "Failure that a grant survives when all nodes run in one process. process:"
-                    + " a crash (kill -9), but not power loss. disk: power loss too."
+            "Failure that a grant survives when all nodes run in one process. disk:"
+                    + " a crash or power loss. process: only a crash (kill -9), for the lowest latency."
                     + " A node started with --node always syncs to disk.");
 
     public static final Setting<Optional<String>> BIND_ADDRESS = new Setting<>(

@@ -20,6 +20,8 @@ public final class EmbeddedSettings {
                         Map.of(
                                 Settings.TOKENS_ISSUER, issuer.toString(),
                                 Settings.THREADS_IDLE, "wake",
+                                Settings.JOURNAL_DURABILITY, "process",
+                                Settings.SEQUENCER_DURABILITY, "process",
                                 Settings.JOURNAL_SEGMENT_LENGTH, "8m",
                                 Settings.JOURNAL_FREE_FLOOR, "0",
                                 Settings.JOURNAL_CEILING_HEADROOM, "0",

@@ -28,7 +28,8 @@ class ConfigurationTest {
         final Configuration configuration = Configuration.of(Settings.all(), List.of());
 
         assertEquals(ThreadsMode.SHARED, configuration.get(Settings.THREADS_MODE));
-        assertEquals(Durability.PROCESS, configuration.get(Settings.JOURNAL_DURABILITY));
+        assertEquals(Durability.DISK, configuration.get(Settings.JOURNAL_DURABILITY));
+        assertEquals(Durability.DISK, configuration.get(Settings.SEQUENCER_DURABILITY));
         assertEquals(10_000L, configuration.get(Settings.CLIENT_TIMEOUT));
         assertEquals(Configuration.DEFAULT_ORIGIN, configuration.origin(Settings.CLIENT_TIMEOUT));
     }

@@ -136,8 +136,7 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /**
-     * Appends a record and waits for the gateway to accept it. It survives power loss only with {@code
-     * journal.durability=disk}.
+     * Appends a record and waits for the gateway to accept it.
      *
      * @param payload the record
      * @return the receipt
