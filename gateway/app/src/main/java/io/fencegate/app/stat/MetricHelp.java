@@ -90,6 +90,7 @@ final class MetricHelp {
             entry("waitersPerResource", "Length of the longest queue."),
             entry("watchesPerSession", "Watches of the client that has the most."),
             entry("accessRules", "Access rules, of which there can be " + AccessTable.RULES_MAX + "."),
+            entry("journals", "Gateway journals in the registry."),
             entry("watchesDropped", "Times that a watcher fell behind."),
             entry("leaseEvents", "Lease events in the log so far."),
             entry("egressFailures", "Responses that could not be sent to their client."),

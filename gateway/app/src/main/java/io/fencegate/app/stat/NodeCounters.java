@@ -97,6 +97,7 @@ final class NodeCounters implements CountersFile.Visitor {
             case SequencerCountersDescriptor.WAITERS_PER_RESOURCE_TYPE_ID -> node.put("waitersPerResource", value);
             case SequencerCountersDescriptor.WATCHES_PER_SESSION_TYPE_ID -> node.put("watchesPerSession", value);
             case SequencerCountersDescriptor.ACCESS_RULES_TYPE_ID -> node.put("accessRules", value);
+            case SequencerCountersDescriptor.JOURNALS_TYPE_ID -> node.put("journals", value);
             case SequencerCountersDescriptor.MEMBERS_TYPE_ID -> node.put("members", value);
             case SequencerCountersDescriptor.LEASE_EVENTS_TYPE_ID -> node.put("leaseEvents", value);
             case SequencerCountersDescriptor.EGRESS_FAILURES_TYPE_ID -> node.put("egressFailures", value);

@@ -39,6 +39,7 @@ public final class CounterMirror {
         add(SequencerCountersDescriptor.WAITERS_PER_RESOURCE_TYPE_ID, "longest queue", counters::waitersPerResource);
         add(SequencerCountersDescriptor.WATCHES_PER_SESSION_TYPE_ID, "most watches", counters::watchesPerSession);
         add(SequencerCountersDescriptor.ACCESS_RULES_TYPE_ID, "access rules", counters::accessRules);
+        add(SequencerCountersDescriptor.JOURNALS_TYPE_ID, "journals", counters::journals);
         add(SequencerCountersDescriptor.LEASE_EVENTS_TYPE_ID, "lease events", counters::leaseEvents);
         add(SequencerCountersDescriptor.EGRESS_FAILURES_TYPE_ID, "egress failures", counters::egressFailures);
         add(SequencerCountersDescriptor.WATCHES_DROPPED_TYPE_ID, "watches dropped", counters::watchesDropped);

@@ -48,6 +48,7 @@ public final class SequencerCounters implements LoginCounters {
     private final AtomicLong waitersPerResource = new AtomicLong();
     private final AtomicLong watchesPerSession = new AtomicLong();
     private final AtomicLong accessRules = new AtomicLong();
+    private final AtomicLong journals = new AtomicLong();
     private final AtomicLong sessions = new AtomicLong();
     private final AtomicLong sessionsOpened = new AtomicLong();
     private final AtomicLong sessionsRefused = new AtomicLong();
@@ -156,6 +157,16 @@ public final class SequencerCounters implements LoginCounters {
     /** Returns the number of access rules. */
     public long accessRules() {
         return accessRules.get();
+    }
+
+    /** Returns the number of journals in the registry. */
+    public long journals() {
+        return journals.get();
+    }
+
+    /** Records the number of journals in the registry. */
+    public void onJournals(final int count) {
+        journals.lazySet(count);
     }
 
     /** Returns the number of open sessions at the applied log position. */

@@ -109,6 +109,9 @@ public final class SequencerCountersDescriptor {
     /** Access rules. */
     public static final int ACCESS_RULES_TYPE_ID = 5229;
 
+    /** Journals in the registry. */
+    public static final int JOURNALS_TYPE_ID = 5230;
+
     /** The offset of the member ID in a key. */
     static final int MEMBER_ID_OFFSET = MaintenanceCounters.MEMBER_ID_OFFSET;
 
@@ -125,7 +128,7 @@ public final class SequencerCountersDescriptor {
 
     /** Returns whether a type ID belongs to a sequencer counter. */
     public static boolean isType(final int typeId) {
-        return typeId >= POSITION_APPLIED_TYPE_ID && typeId <= ACCESS_RULES_TYPE_ID;
+        return typeId >= POSITION_APPLIED_TYPE_ID && typeId <= JOURNALS_TYPE_ID;
     }
 
     /** Returns the member ID in a counter's key. */

@@ -347,6 +347,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
                 table.waitersPerResource(),
                 table.watchesPerSession(),
                 table.access().rules().size());
+        counters.onJournals(journals.registry().entries().size());
         counters.onLimits(table.limits().current());
         counters.onOperatorState(table.access(), table.limits());
         counters.onTtl(table.takeTtlLongestMs());
