@@ -77,3 +77,29 @@ start_proxies() {
   until grep -q READY 0.out && grep -q READY 1.out; do kill -0 $!; sleep 0.1; done
   mapfile -t ports < <(sed -nE 's/.*proxy\.listen=[^ ]*:([0-9]+).*/\1/p' 0.out 1.out)
 }
+
+# The rest records hosts of "fencegate server", once 1da1b4e5/Commands.java is compiled into the work directory.
+commands() { run_java -cp "$release/lib/*:$work" Commands "$@"; }
+calls() { commands --config cluster.properties; }
+
+# A lease of each fate, a rule, and bookmarks in the middle of a log and in a history that is then deleted.
+round() {
+  cat <<END
+acquire held-$1 --ttl 24h >held-$1.ticket
+write held-$1 --ticket @held-$1.ticket <1,2
+read held-$1 --bookmark-file held-$1.bookmark
+write held-$1 --ticket @held-$1.ticket --atomic <3,4
+acquire deleted-$1 --ttl 24h >deleted-$1.ticket
+write deleted-$1 --ticket @deleted-$1.ticket <gone
+read deleted-$1 --bookmark-file deleted-$1.bookmark
+delete deleted-$1 --ticket @deleted-$1.ticket
+acquire fenced-$1 --ttl 24h >fenced-$1.ticket
+revoke fenced-$1
+acquire fenced-$1 --ttl 24h >successor-$1.ticket
+write fenced-$1 --ticket @successor-$1.ticket <successor
+sequencer access allow $2 $3 acquire watch
+END
+}
+
+# Joins what the commands in the array "queries" have printed, from the given index on.
+outputs_from() { for i in $(seq "$1" $((${#queries[@]} - 1))); do echo "\$ ${queries[i]}" && cat "$i.json"; done >outputs.txt; }

@@ -25,14 +25,22 @@ import java.time.Duration;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The code of release 1da1b4e5 creates and fills the table of fences, and holders of both releases then share it. */
+/** The code of an earlier release creates and fills the table of fences, and holders of both releases then share it. */
 @Tag("system")
+@ParameterizedClass
+@ValueSource(strings = {"1da1b4e5", "a32f0bee7"})
 class ReleasedTableTest {
-    private static final Path JAR = Path.of("../../verification/released/1da1b4e5/jdbc.jar");
+    private static final Path RELEASES = Path.of("../../verification/released");
     private static final Work INCREMENT = connection -> execute(connection, "UPDATE counter SET n = n + 1");
+
+    @Parameter
+    private String commit;
 
     @AutoClose
     private TestDatabase database;
@@ -90,7 +98,7 @@ class ReleasedTableTest {
         servers = EmbeddedFencegate.start();
         staleGate = servers.connect();
         successorGate = servers.connect();
-        classes = new ReleasedClasses();
+        classes = new ReleasedClasses(RELEASES.resolve(commit).resolve("jdbc.jar"));
         final Method run = classes.loadClass(FencedTransactions.class.getName())
                 .getMethod("run", DataSource.class, HeldLock.class, Work.class);
         released = MethodHandleProxies.asInterfaceInstance(
@@ -147,8 +155,8 @@ class ReleasedTableTest {
 
     /** Takes this module's classes from the released jar, except for the interface that the test implements. */
     private static final class ReleasedClasses extends URLClassLoader {
-        ReleasedClasses() throws IOException {
-            super(new URL[] {JAR.toUri().toURL()}, Work.class.getClassLoader());
+        ReleasedClasses(final Path jar) throws IOException {
+            super(new URL[] {jar.toUri().toURL()}, Work.class.getClassLoader());
         }
 
         @Override

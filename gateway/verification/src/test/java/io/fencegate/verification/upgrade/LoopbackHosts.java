@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Three hosts of {@code fencegate server} with TLS and logins, each on any release. The deployment's directory has
+ * Up to three hosts of {@code fencegate server} with TLS and logins, each on any release. The deployment's directory has
  * their {@code cluster.secret}, the login files, and their data in {@code host0} to {@code host2}.
  */
 public final class LoopbackHosts {
@@ -39,15 +39,23 @@ public final class LoopbackHosts {
 
     private final ChildProcess[] processes = new ChildProcess[COUNT];
     private final int port = FreePorts.inARow(ADDRESS, PORTS);
-    private final String members = addresses(host -> host * PORTS_APART);
-    private final String proxies = addresses(host -> PROXY_OFFSET + host);
+    private final int count;
+    private final String members;
+    private final String proxies;
     private final LocalDeployment stage;
     private final SelfSigned tls;
     private final Path config;
     private List<String> optionsOfThisRelease = List.of();
 
     public LoopbackHosts(final LocalDeployment stage, final String... settings) throws IOException {
+        this(stage, COUNT, settings);
+    }
+
+    LoopbackHosts(final LocalDeployment stage, final int count, final String... settings) throws IOException {
         this.stage = stage;
+        this.count = count;
+        members = addresses(host -> host * PORTS_APART);
+        proxies = addresses(host -> PROXY_OFFSET + host);
         tls = SelfSigned.create(stage.directory(), "IP:" + ADDRESS);
         final List<String> lines = new ArrayList<>(List.of(settings));
         lines.addAll(List.of(
@@ -63,6 +71,14 @@ public final class LoopbackHosts {
     /** Returns the option with which a command finds the cluster, and logs in as its operator. */
     public String configOption() {
         return "--config=" + config;
+    }
+
+    int[] all() {
+        return IntStream.range(0, count).toArray();
+    }
+
+    List<String> members() {
+        return List.of(members.split(","));
     }
 
     public Path secret() {
@@ -147,7 +163,7 @@ public final class LoopbackHosts {
     }
 
     public void awaitNewestFeatureLevel() {
-        for (int host = 0; host < COUNT; host++) {
+        for (int host = 0; host < count; host++) {
             final String[] stat = {"stat", "sequencer", "--json", "--dir=" + data(host), configOption()};
             Await.slowlyUntil(
                     () -> Programs.fencegate("", stat).contains("\"featureLevel\":" + FeatureLevel.SUPPORTED),
@@ -157,7 +173,7 @@ public final class LoopbackHosts {
 
     /** A host that cannot read its files copies those of its peers, which would hide the fault. Call it when all are stopped. */
     void assertNothingWasSetAside() throws IOException {
-        for (int host = 0; host < COUNT; host++) {
+        for (int host = 0; host < count; host++) {
             try (Stream<Path> files = Files.walk(data(host))) {
                 final List<Path> aside = files.filter(
                                 file -> file.endsWith("raft-aside") || file.endsWith("journal.damaged"))
@@ -168,7 +184,7 @@ public final class LoopbackHosts {
     }
 
     private String addresses(final IntUnaryOperator portOffset) {
-        return IntStream.range(0, COUNT)
+        return IntStream.range(0, count)
                 .mapToObj(host -> ADDRESS + ":" + (port + portOffset.applyAsInt(host)))
                 .collect(Collectors.joining(","));
     }

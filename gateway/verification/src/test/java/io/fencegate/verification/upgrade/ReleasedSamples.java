@@ -78,6 +78,7 @@ abstract class ReleasedSamples {
             assertEquals(expected.size(), found.size(), command);
             for (int i = 0; i < expected.size(); i++) {
                 expected.get(i).remove("remainingMs");
+                expected.get(i).remove("ageMs");
                 // A bookmark also names the generation of the gateway that returned it.
                 expected.get(i).remove("bookmark");
                 found.get(i).keySet().retainAll(expected.get(i).keySet());
