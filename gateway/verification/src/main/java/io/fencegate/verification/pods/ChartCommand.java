@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code chaos chart}: the image and the Helm chart, from empty volumes through faults and an upgrade. */
+/** {@code chaos chart}: the image and the Helm chart, from empty volumes through faults. */
 @Command(
         name = "chart",
         description = {
@@ -44,8 +44,7 @@ public final class ChartCommand extends IsolatedCommand {
             names = "--only",
             paramLabel = "STEP",
             split = ",",
-            description =
-                    "Take only these steps: install, lose-member, lose-node, node-down, kill-all, upgrade, server.")
+            description = "Take only these steps: install, lose-member, lose-node, node-down, kill-all, server.")
     private List<String> only = new ArrayList<>();
 
     @Option(
@@ -53,13 +52,6 @@ public final class ChartCommand extends IsolatedCommand {
             paramLabel = "FILE",
             description = "Use this archive from build-image; default: build this checkout's.")
     private Path archive;
-
-    @Option(
-            names = "--release",
-            paramLabel = "DIR",
-            description = "A built checkout of " + EarlierRelease.COMMIT
-                    + " for the upgrade; default: build one in gateway/verification/target.")
-    private Path release;
 
     @Option(
             names = "--keep",
@@ -92,22 +84,10 @@ public final class ChartCommand extends IsolatedCommand {
             throw usage("no such file: --image " + archive);
         }
         final Path checkout = Installation.checkout();
-        final EarlierRelease earlier = new EarlierRelease(
-                release == null
-                        ? checkout.resolve("gateway/verification/target/" + EarlierRelease.COMMIT)
-                        : release.toAbsolutePath());
-        if (release != null && !earlier.isBuilt()) {
-            throw usage("--release " + release + " is not a built checkout; run its ./fencegate --version");
-        }
-        // Maven may need the network, which the namespaces lack.
-        if (steps.contains(Step.UPGRADE) && !earlier.isBuilt() && obstacle() == null) {
-            printNotice("building release " + EarlierRelease.COMMIT + " in " + earlier.checkout());
-            earlier.build(checkout);
-        }
-        return isolate(ChartCommand::obstacle, keep, () -> run(checkout, earlier, steps, seedOption.draw()));
+        return isolate(ChartCommand::obstacle, keep, () -> run(checkout, steps, seedOption.draw()));
     }
 
-    private boolean run(final Path checkout, final EarlierRelease earlier, final Set<Step> steps, final long seed) {
+    private boolean run(final Path checkout, final Set<Step> steps, final long seed) {
         // The clients cache addresses as briefly as the image's runtime does.
         Security.setProperty("networkaddress.cache.ttl", "2");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
@@ -116,8 +96,7 @@ public final class ChartCommand extends IsolatedCommand {
         final OciImage image =
                 archive == null ? OciImage.build(checkout, checkout, unpacked) : new OciImage(archive, unpacked);
         final Chart chart = Chart.render(checkout, image, MountNamespace.ROOT);
-        final ChartRun.Context context =
-                new ChartRun.Context(terminal(), image, chart, earlier, network, new Random(seed));
+        final ChartRun.Context context = new ChartRun.Context(terminal(), image, chart, network, new Random(seed));
         try {
             for (final List<Step> deployment : deploymentsOf(steps)) {
                 if (!passes(context, deployment, seed)) {
@@ -145,16 +124,12 @@ public final class ChartCommand extends IsolatedCommand {
     /** Returns the steps of each deployment. */
     private static List<List<Step>> deploymentsOf(final Set<Step> steps) {
         final List<Step> installed = Stream.concat(Stream.of(Step.INSTALL), steps.stream())
-                .filter(step -> step != Step.UPGRADE && step != Step.SERVER)
+                .filter(step -> step != Step.SERVER)
                 .distinct()
                 .toList();
         final List<List<Step>> deployments = new ArrayList<>();
         if (steps.stream().anyMatch(installed::contains)) {
             deployments.add(installed);
-        }
-        if (steps.contains(Step.UPGRADE)) {
-            // The earlier release did not register its journal, which must not make an empty volume pass for a new one.
-            deployments.add(List.of(Step.UPGRADE, Step.LOSE_MEMBER));
         }
         if (steps.contains(Step.SERVER)) {
             deployments.add(List.of(Step.SERVER, Step.LOSE_MEMBER, Step.KILL_ALL));

@@ -12,7 +12,6 @@ import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.harness.server.Supervisor;
 import io.fencegate.verification.pods.kubernetes.Cluster;
-import io.fencegate.verification.pods.kubernetes.Manifest;
 import io.fencegate.verification.pods.kubernetes.Pod;
 import io.fencegate.verification.pods.kubernetes.Workload;
 import java.nio.file.Path;
@@ -57,12 +56,10 @@ final class ChartRun {
      * @param terminal receives a line for each step
      * @param image the unpacked image
      * @param chart the Secrets and manifests
-     * @param release the one that the upgrade starts from
      * @param network that of the pods
      * @param random decides what the clients do
      */
-    record Context(
-            Terminal terminal, OciImage image, Chart chart, EarlierRelease release, Network network, Random random) {}
+    record Context(Terminal terminal, OciImage image, Chart chart, Network network, Random random) {}
 
     /** The time without one sequencer node, which has missed the log since the position {@code from}. */
     private record Outage(List<Pod> survivors, long from, VolumeGrowth growth) {
@@ -122,14 +119,8 @@ final class ChartRun {
             load.onStep(step);
         }
         switch (step) {
-            case INSTALL -> {
-                install(context.chart().manifests(), ALLOW);
-                load.startProxyClients(context.random());
-            }
-            case SERVER -> {
-                installServers();
-                load.startProxyClients(context.random());
-            }
+            case INSTALL -> install();
+            case SERVER -> installServers();
             case LOSE_MEMBER -> {
                 load.workload().beforeDestroying("member0", journal(0));
                 loseWithVolume(gateway, 0);
@@ -140,26 +131,17 @@ final class ChartRun {
                 awaitHealthy();
                 keepFollowerDown(this::floodAtFullSpeed);
             }
-            case KILL_ALL -> cluster.pods().forEach(Pod::kill);
-            default -> {
-                install(
-                        context.release().translate(context.chart().manifests()),
-                        ALLOW + EarlierRelease.CLIENT_OPTIONS);
-                load.awaitService();
-                cluster.apply(context.chart().manifests());
-                awaitRollout();
-                load.startProxyClients(context.random());
-            }
+            default -> cluster.pods().forEach(Pod::kill);
         }
     }
 
     /** The steps of docs/operate/containers.md. */
-    private void install(final List<Manifest> manifests, final String grantRights) {
+    private void install() {
         cluster.apply(context.chart().secrets());
-        cluster.apply(manifests);
+        cluster.apply(context.chart().manifests());
         sequencer = cluster.workload(Chart.SEQUENCER);
         gateway = cluster.workload(Chart.GATEWAY);
-        startLoad(grantRights);
+        startLoad();
     }
 
     private void installServers() {
@@ -172,21 +154,21 @@ final class ChartRun {
                 () -> !sequencer.pods().isEmpty()
                         && !sequencer.pod(0).get("metrics", "/health/live").isEmpty());
         exec("fencegate server create");
-        startLoad(ALLOW);
+        startLoad();
     }
 
-    private void startLoad(final String grantRights) {
+    private void startLoad() {
         final SupervisedServer driver =
                 deployment.server("driver", "driver", "--dir", deployment.root().resolve("driver"));
         supervisor.start(List.of(driver));
         awaitRollout();
-        exec(grantRights);
+        exec(ALLOW);
         load = new Load(
                 cluster,
                 supervisor,
                 context.chart().proxySettings(isServer()),
                 driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY));
-        load.startJavaClients();
+        load.start(context.random());
     }
 
     private void exec(final String script) {

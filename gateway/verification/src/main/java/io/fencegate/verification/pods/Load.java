@@ -30,7 +30,6 @@ final class Load implements AutoCloseable {
     private final Clients clients;
     private final ClientConfig config;
     private final ProxyTunnel tunnel;
-    private boolean usesProxy;
 
     /** Starts no client yet. */
     Load(final Cluster cluster, final Supervisor supervisor, final Configuration proxy, final String aeronDirectory) {
@@ -49,14 +48,10 @@ final class Load implements AutoCloseable {
         supervisor.whileWaiting(() -> tunnel.route(cluster.endpoints(Chart.PROXY)));
     }
 
-    /** Starts the clients that every release serves. */
-    void startJavaClients() {
+    /** Starts the Java clients, and those of the proxy once it serves. */
+    void start(final Random random) {
         clients.start(config);
         leases.start(clients, config);
-    }
-
-    /** Starts the clients that need the proxy or offsets, once the gateway has offsets. */
-    void startProxyClients(final Random random) {
         supervisor.awaitEach("the clients", () -> {
             final String reply = tunnel.ask(true, "FG.LIST");
             return reply.startsWith("*") ? List.of() : List.of("list from the proxy, but " + reply);
@@ -66,7 +61,6 @@ final class Load implements AutoCloseable {
             throw Checks.violation("without a login, the proxy replied: " + anonymous);
         }
         workload.startLogClients(config, tunnel.port(), random);
-        usesProxy = true;
     }
 
     LeaseFlood leases() {
@@ -87,7 +81,7 @@ final class Load implements AutoCloseable {
         supervisor.awaitEach("the clients", () -> {
             final List<Object> missing = new ArrayList<>(ClusterWorkload.SERVICE);
             missing.removeAll(clients.progress().delaysNs().keySet());
-            missing.addAll(usesProxy ? workload.stalled() : List.of());
+            missing.addAll(workload.stalled());
             missing.addAll(leases.rounds() < rounds ? List.of("renewal of all leases") : List.of());
             return missing;
         });

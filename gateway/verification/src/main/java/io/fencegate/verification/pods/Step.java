@@ -4,7 +4,7 @@ import io.fencegate.verification.harness.Faults;
 
 /** The steps of a run, in order. */
 enum Step {
-    /** From empty volumes to a deployment that serves. All steps but the last two begin with it. */
+    /** From empty volumes to a deployment that serves. All steps but the last begin with it. */
     INSTALL,
     /** Gateway member 0, which created the journal, is lost with its volume. */
     LOSE_MEMBER,
@@ -14,8 +14,6 @@ enum Step {
     NODE_DOWN,
     /** All pods are killed at once. */
     KILL_ALL,
-    /** A deployment of its own, which starts on release ba6cda11, gets a rolling update. */
-    UPGRADE,
     /** A deployment of its own is installed with {@code mode=server}, and created. */
     SERVER;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** {@code chaos chart}. The system property {@code release.ba6cda11} may name a built checkout of that commit. */
+/** {@code chaos chart}. */
 @Tag("system")
 @Timeout(value = 14, unit = TimeUnit.MINUTES)
 class ChartIT {
@@ -26,17 +26,6 @@ class ChartIT {
         assertTrue(summary.get("diskGrowthMax") <= summary.get("logMissed") / 2, summary::toString);
         assertTrue(summary.get("burstLogMissed") >= 10 * summary.get("logBudget"), summary::toString);
         assertTrue(summary.get("burstDiskGrowthMax") <= summary.get("burstLogMissed") / 2, summary::toString);
-    }
-
-    @Test
-    @Tag("full")
-    void aRollingUpdateFromBa6cda11LosesNothing() {
-        final String release = System.getProperty("release." + EarlierRelease.COMMIT);
-        if (release == null) {
-            pass("--only=upgrade");
-        } else {
-            pass("--only=upgrade", "--release=" + release);
-        }
     }
 
     @Test

@@ -48,11 +48,11 @@ public final class Cluster {
         return service + "." + NAMESPACE + ".svc.cluster.local";
     }
 
-    /** Creates or updates objects. */
+    /** Creates objects. */
     public void apply(final List<Manifest> manifests) {
         for (final Manifest manifest : manifests) {
             if ("updater".equals(manifest.map("metadata.labels").get("app.kubernetes.io/component"))) {
-                // It needs an API server, so Workload does its work.
+                // It needs an API server, and no pod template changes here.
                 continue;
             }
             final String name = manifest.text("metadata.name");
@@ -60,13 +60,7 @@ public final class Cluster {
                 case "Secret" -> node.volumes().addSecret(manifest);
                 case "Service" -> services.put(name, manifest);
                 case "NetworkPolicy" -> policies.put(name, manifest);
-                case "StatefulSet", "Deployment" -> {
-                    if (workloads.containsKey(name)) {
-                        workloads.get(name).update(manifest);
-                    } else {
-                        workloads.put(name, new Workload(node, manifest));
-                    }
-                }
+                case "StatefulSet", "Deployment" -> workloads.put(name, new Workload(node, manifest));
                 case "PodDisruptionBudget" -> {
                     // Nothing here evicts a pod.
                 }

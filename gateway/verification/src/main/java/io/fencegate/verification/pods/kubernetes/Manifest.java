@@ -88,24 +88,6 @@ public record Manifest(Object value) {
         return entries;
     }
 
-    /** Returns a copy in which a field has another value, which may be a manifest or a list of them. Null removes it. */
-    public Manifest with(final String path, final Object other) {
-        final String[] keys = path.split("\\.", 2);
-        final Map<Object, Object> copy = new LinkedHashMap<>();
-        if (value instanceof Map<?, ?> map) {
-            copy.putAll(map);
-        }
-        copy.compute(keys[0], (key, old) -> plain(keys.length == 1 ? other : new Manifest(old).with(keys[1], other)));
-        return new Manifest(copy);
-    }
-
-    /** Returns a copy in which a list has one more element. */
-    public Manifest plus(final String path, final Object element) {
-        final List<Object> elements = new ArrayList<>(list(path));
-        elements.add(element);
-        return with(path, elements);
-    }
-
     /**
      * Refuses the fields of a map that its reader would ignore.
      *
@@ -122,12 +104,5 @@ public record Manifest(Object value) {
 
     static CommandException unsupported(final String what) {
         return new CommandException(ExitCode.USAGE, "chaos chart does not implement " + what);
-    }
-
-    private static Object plain(final Object other) {
-        if (other instanceof List<?> list) {
-            return list.stream().map(Manifest::plain).toList();
-        }
-        return other instanceof Manifest manifest ? manifest.value : other;
     }
 }

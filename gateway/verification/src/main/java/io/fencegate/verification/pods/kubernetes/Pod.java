@@ -193,10 +193,6 @@ public final class Pod {
         return server().port(portName);
     }
 
-    Manifest template() {
-        return template;
-    }
-
     String domainName() {
         return domainName;
     }

@@ -60,10 +60,7 @@ final class Volumes {
 
     /** Creates a volume of a pod's spec in a new directory, and returns what the containers mount. */
     Path create(final Manifest volume, final Path directory, final int fsGroup) {
-        volume.requireOnly("a volume", "name", "emptyDir", "secret", "hostPath");
-        if (volume.has("hostPath")) {
-            return Path.of(volume.text("hostPath.path"));
-        }
+        volume.requireOnly("a volume", "name", "emptyDir", "secret");
         try {
             Files.createDirectories(directory);
             int mode = 0777;

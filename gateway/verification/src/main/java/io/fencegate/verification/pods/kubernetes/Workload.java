@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The controller of a StatefulSet, or of a Deployment whose template does not change. Not thread-safe. */
+/** The controller of a StatefulSet or a Deployment whose template does not change. Not thread-safe. */
 public final class Workload {
     private final Node node;
     private final Pod[] pods;
     private final Set<Integer> unscheduled = new HashSet<>();
     private final boolean isStateful;
-    private Manifest manifest;
+    private final Manifest manifest;
 
     Workload(final Node node, final Manifest manifest) {
         this.node = node;
@@ -27,15 +27,7 @@ public final class Workload {
         }
     }
 
-    /** Starts a rolling update if the pod template has changed. */
-    void update(final Manifest other) {
-        if (!isStateful || other.number("spec.replicas", 1) != pods.length) {
-            throw Manifest.unsupported("scaling, or the update of a Deployment");
-        }
-        manifest = other;
-    }
-
-    /** Creates the missing pods. Like the chart's updater, it deletes the last outdated one while all are available. */
+    /** Creates the missing pods. */
     void sync() {
         for (int ordinal = 0; ordinal < pods.length; ordinal++) {
             if ((pods[ordinal] == null || pods[ordinal].isGone()) && !unscheduled.contains(ordinal)) {
@@ -43,16 +35,12 @@ public final class Workload {
                 pods[ordinal] = new Pod(node, podName(ordinal), domain, template(), claims(ordinal));
             }
         }
-        for (int ordinal = pods.length - 1; ordinal >= 0 && isAvailable(); ordinal--) {
-            if (!isCurrent(pods[ordinal])) {
-                pods[ordinal].delete();
-            }
-        }
     }
 
-    /** Returns whether all pods are available and have the current template, as {@code kubectl rollout status} awaits. */
+    /** Returns whether all pods are available, as {@code kubectl rollout status} awaits. */
     public boolean isRolledOut() {
-        return isAvailable() && Arrays.stream(pods).allMatch(this::isCurrent);
+        final int seconds = manifest.number("spec.minReadySeconds", 0);
+        return Arrays.stream(pods).allMatch(pod -> pod != null && pod.hasBeenReadyFor(seconds));
     }
 
     /** Sets whether a pod that is gone gets a successor. One that does not is like a pod whose machine is down. */
@@ -82,15 +70,6 @@ public final class Workload {
     /** Returns the pods that exist. */
     public List<Pod> pods() {
         return Arrays.stream(pods).filter(pod -> pod != null && !pod.isGone()).toList();
-    }
-
-    private boolean isAvailable() {
-        final int seconds = manifest.number("spec.minReadySeconds", 0);
-        return Arrays.stream(pods).allMatch(pod -> pod != null && pod.hasBeenReadyFor(seconds));
-    }
-
-    private boolean isCurrent(final Pod pod) {
-        return pod.template().equals(template());
     }
 
     private Manifest template() {
