@@ -5,6 +5,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.Configuration;
@@ -353,6 +354,13 @@ public final class ClusterNode implements AutoCloseable {
         service.resourceLingerDurationNs(2 * service.interServiceTimeoutNs());
     }
 
+    private ElectionState electionState() {
+        final ConsensusModule module = consensusModule;
+        return module == null
+                ? ElectionState.CLOSED
+                : ElectionState.get(module.context().electionStateCounter());
+    }
+
     private void recordProgress(final Optional<LongSupplier> clockMs) {
         if (consensusModule != null) {
             try {
@@ -507,7 +515,7 @@ public final class ClusterNode implements AutoCloseable {
         @Override
         public void onTick() {
             recordProgress(Optional.of(contexts.clock()::time));
-            if (joinWatchdog.isStuck(contexts.clock().time())) {
+            if (joinWatchdog.isStuck(electionState(), contexts.clock().time())) {
                 onStopped(
                         config.memberId(),
                         Reason.RESTART_REQUIRED,

@@ -5,6 +5,7 @@ import io.fencegate.cluster.aeron.CommitSampler;
 import io.fencegate.cluster.aeron.RedirectEndpoints;
 import io.fencegate.cluster.aeron.election.BallotTimeouts;
 import io.fencegate.cluster.aeron.election.Candidacy;
+import io.fencegate.cluster.aeron.election.ElectionTimeouts;
 import io.fencegate.cluster.aeron.election.JoinWatchdog;
 import io.fencegate.cluster.aeron.election.NewTermTimeouts;
 import io.fencegate.cluster.config.Topology;
@@ -27,6 +28,7 @@ final class ConsensusWatch implements LongConsumer {
     private final ConsensusModule.Context consensus;
     private final NodeLatency latency;
     private final JoinWatchdog joins;
+    private final ElectionTimeouts elections;
     private final BallotTimeouts ballots;
     private final NewTermTimeouts newTerms;
     private final Candidacy candidacy;
@@ -43,6 +45,7 @@ final class ConsensusWatch implements LongConsumer {
         this.consensus = consensus;
         this.latency = latency;
         this.joins = joins;
+        elections = new ElectionTimeouts(consensus);
         ballots = new BallotTimeouts(consensus);
         newTerms = new NewTermTimeouts(consensus, isFounding);
         candidacy = new Candidacy(consensus);
@@ -58,6 +61,7 @@ final class ConsensusWatch implements LongConsumer {
 
     /** Called by the launching thread, once the node will close the module if this fails. */
     void attach(final ConsensusModule module) {
+        elections.attach(module);
         newTerms.attach(module);
         ballots.attach(module);
         redirects.attach(module);
@@ -65,6 +69,7 @@ final class ConsensusWatch implements LongConsumer {
 
     @Override
     public void accept(final long nowMs) {
+        elections.onDutyCycle(nowMs);
         final long electionState = consensus.electionStateCounter().get();
         long slowSyncNs = 0;
         if (consensus.fileSyncLevel() > 0) {

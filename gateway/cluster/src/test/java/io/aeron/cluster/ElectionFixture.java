@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -155,10 +156,15 @@ public final class ElectionFixture implements AutoCloseable {
 
     /** Starts an election, and runs it until it canvasses. */
     public void startElection() {
+        startElection(0);
+    }
+
+    /** The same, for a member that has applied nothing of a log of this length. */
+    public void startElection(final long logEnd) {
         final Int2ObjectHashMap<ClusterMember> byId = new Int2ObjectHashMap<>();
         ClusterMember.addClusterMemberIds(members, byId);
-        election =
-                new Election(true, -1, 0, 0, 0, 0, members, byId, members[0], new ConsensusPublisher(), context, agent);
+        election = new Election(
+                true, -1, 0, 0, 0, logEnd, members, byId, members[0], new ConsensusPublisher(), context, agent);
         set(agent, "election", election);
         election.doWork(context.clusterClock().timeNanos());
     }
@@ -167,6 +173,33 @@ public final class ElectionFixture implements AutoCloseable {
     public void skipTo(final ElectionState state) {
         set(election, "state", state);
         context.electionStateCounter().set(state.code());
+    }
+
+    /** Gives the election a replay that does nothing. */
+    public void pretendToReplay() {
+        set(election, "logReplay", UnsafeApi.allocateInstance(LogReplay.class));
+    }
+
+    /** Delivers member 1's announcement that it leads term 1 from this position on, and has committed nothing. */
+    public void announceLeader(final long logEnd) {
+        election.onNewLeadershipTerm(0, 1, logEnd, -1, 1, logEnd, logEnd, 0, 0, 0, 1, 0, true);
+    }
+
+    /** Delivers the commit position of a member that leads the term with its own number. */
+    public void receiveCommitPosition(final int leader, final long position) {
+        agent.onCommitPosition(leader, position, leader);
+    }
+
+    /** Delivers the position that member 1 has recorded. */
+    public void receiveAppendPosition(final long position) {
+        agent.updateMemberLogPosition(members[1], 0, position);
+    }
+
+    /** Returns a list to which the member adds its errors from now on, instead of throwing them. */
+    public List<Throwable> collectErrors() {
+        final List<Throwable> errors = new ArrayList<>();
+        context.countedErrorHandler(new CountedErrorHandler(errors::add, newCounter()));
+        return errors;
     }
 
     /** Reports equal logs for the other members, and runs the election until this one waits to nominate itself. */

@@ -16,6 +16,10 @@ final class AgentFields {
         agent = read(module, "conductor");
     }
 
+    Object agent() {
+        return agent;
+    }
+
     ClusterMember[] members() {
         return (ClusterMember[]) read(agent, "activeMembers");
     }
@@ -25,24 +29,24 @@ final class AgentFields {
     }
 
     PostponedTime time(final String name) {
-        return new PostponedTime(agent, field(agent, name));
+        return new PostponedTime(agent, field(agent.getClass(), name));
     }
 
     static PostponedTime lastReportOf(final ClusterMember member) {
-        return new PostponedTime(member, field(member, "timeOfLastAppendPositionNs"));
+        return new PostponedTime(member, field(ClusterMember.class, "timeOfLastAppendPositionNs"));
     }
 
     private static Object read(final Object owner, final String name) {
         try {
-            return field(owner, name).get(owner);
+            return field(owner.getClass(), name).get(owner);
         } catch (final IllegalAccessException changed) {
             throw unsupported(changed);
         }
     }
 
-    private static Field field(final Object owner, final String name) {
+    static Field field(final Class<?> owner, final String name) {
         try {
-            final Field field = owner.getClass().getDeclaredField(name);
+            final Field field = owner.getDeclaredField(name);
             field.setAccessible(true);
             return field;
         } catch (final NoSuchFieldException changed) {
@@ -50,7 +54,7 @@ final class AgentFields {
         }
     }
 
-    private static IllegalStateException unsupported(final ReflectiveOperationException changed) {
+    static IllegalStateException unsupported(final ReflectiveOperationException changed) {
         return new IllegalStateException("this version of aeron-cluster is not supported: " + changed, changed);
     }
 }

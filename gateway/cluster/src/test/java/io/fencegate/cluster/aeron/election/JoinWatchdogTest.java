@@ -20,17 +20,40 @@ class JoinWatchdogTest {
     void aJoinThatBlocksIsStuckAfterTheTimeout(final ElectionState state) {
         watch.onDutyCycle(state.code());
 
-        for (long nowMs = 0; nowMs < JoinWatchdog.TIMEOUT_MS; nowMs += SECOND_MS) {
-            assertFalse(watch.isStuck(nowMs));
+        assertStuckAfter(JoinWatchdog.TIMEOUT_MS, state, () -> {});
+    }
+
+    /** A leader's service that failed to subscribe, or an archive that failed to record, blocks the second. */
+    @ParameterizedTest
+    @EnumSource(names = {"INIT", "LEADER_INIT"})
+    void aStepThatSyncsIsStuckAfterTheLongerTimeout(final ElectionState state) {
+        watch.onDutyCycle(ElectionState.CLOSED.code());
+
+        assertStuckAfter(JoinWatchdog.SYNCING_TIMEOUT_MS, state, () -> {});
+    }
+
+    @Test
+    void aFirstStepThatKeepsFailingIsStuck() {
+        watch.onDutyCycle(ElectionState.CLOSED.code());
+
+        assertStuckAfter(
+                JoinWatchdog.SYNCING_TIMEOUT_MS,
+                ElectionState.INIT,
+                () -> watch.onDutyCycle(ElectionState.INIT.code()));
+    }
+
+    @Test
+    void loadingASnapshotBeforeTheFirstDutyCycleIsNotStuck() {
+        for (long nowMs = 0; nowMs < 3 * JoinWatchdog.SYNCING_TIMEOUT_MS; nowMs += SECOND_MS) {
+            assertFalse(watch.isStuck(ElectionState.INIT, nowMs));
         }
-        assertTrue(watch.isStuck(JoinWatchdog.TIMEOUT_MS));
     }
 
     @Test
     void aJoinWhoseDutyCyclesGoOnIsNotStuck() {
         for (long nowMs = 0; nowMs < 3 * JoinWatchdog.TIMEOUT_MS; nowMs += SECOND_MS) {
             watch.onDutyCycle(ElectionState.FOLLOWER_LOG_AWAIT.code());
-            assertFalse(watch.isStuck(nowMs));
+            assertFalse(watch.isStuck(ElectionState.FOLLOWER_LOG_AWAIT, nowMs));
         }
     }
 
@@ -40,7 +63,7 @@ class JoinWatchdogTest {
         watch.onDutyCycle(ElectionState.CLOSED.code());
 
         for (long nowMs = 0; nowMs < 3 * JoinWatchdog.TIMEOUT_MS; nowMs += SECOND_MS) {
-            assertFalse(watch.isStuck(nowMs));
+            assertFalse(watch.isStuck(ElectionState.CLOSED, nowMs));
         }
     }
 
@@ -48,8 +71,8 @@ class JoinWatchdogTest {
     void aPauseOfTheProcessDoesNotCount() {
         watch.onDutyCycle(ElectionState.FOLLOWER_LOG_AWAIT.code());
 
-        assertFalse(watch.isStuck(0));
-        assertFalse(watch.isStuck(6 * JoinWatchdog.TIMEOUT_MS));
+        assertFalse(watch.isStuck(ElectionState.FOLLOWER_LOG_AWAIT, 0));
+        assertFalse(watch.isStuck(ElectionState.FOLLOWER_LOG_AWAIT, 6 * JoinWatchdog.TIMEOUT_MS));
     }
 
     @Test
@@ -62,9 +85,19 @@ class JoinWatchdogTest {
         assertTrue(Bytecode.of(election, "followerReplay").contains("LogReplay.doWork"));
         assertTrue(Bytecode.of(election, "leaderReplay").contains("LogReplay.doWork"));
         assertTrue(Bytecode.of("io.aeron.cluster.LogReplay", "doWork").contains("awaitServicesReady"));
+        assertTrue(Bytecode.of(election, "leaderInit").contains("joinLogAsLeader"));
+        assertTrue(Bytecode.of(agent, "joinLogAsLeader").contains("awaitServicesReady"));
 
         final String wait = Bytecode.of(agent, "awaitServicesReady");
         assertTrue(wait.contains("ServiceAck.hasReached"), wait);
         assertFalse(wait.contains("Clock") || wait.contains("Timeout"), wait);
+    }
+
+    private void assertStuckAfter(final long timeoutMs, final ElectionState state, final Runnable betweenChecks) {
+        for (long nowMs = 0; nowMs < timeoutMs; nowMs += SECOND_MS) {
+            assertFalse(watch.isStuck(state, nowMs));
+            betweenChecks.run();
+        }
+        assertTrue(watch.isStuck(state, timeoutMs));
     }
 }
