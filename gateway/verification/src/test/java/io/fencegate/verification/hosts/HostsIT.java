@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 @ExtendWith(SharedClassData.class)
 class HostsIT {
-    private static final String RELEASE = "1da1b4e5";
+    private static final String RELEASE = "a32f0bee7";
 
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
@@ -57,7 +57,7 @@ class HostsIT {
     @Test
     @Tag("full")
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
-    void soDoThoseOfAClusterOfRelease1da1b4e5(@TempDir final Path environment, @TempDir final Path build) {
+    void soDoThoseOfAClusterOfTheLastRelease(@TempDir final Path environment, @TempDir final Path build) {
         assumeNo(Network.obstacle());
         final String release = System.getProperty("release." + RELEASE, build.toString());
         if (release.equals(build.toString())) {

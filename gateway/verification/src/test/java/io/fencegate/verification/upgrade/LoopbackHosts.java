@@ -163,10 +163,14 @@ public final class LoopbackHosts {
     }
 
     public void awaitNewestFeatureLevel() {
+        awaitFeatureLevel(FeatureLevel.SUPPORTED);
+    }
+
+    void awaitFeatureLevel(final int level) {
         for (int host = 0; host < count; host++) {
             final String[] stat = {"stat", "sequencer", "--json", "--dir=" + data(host), configOption()};
             Await.slowlyUntil(
-                    () -> Programs.fencegate("", stat).contains("\"featureLevel\":" + FeatureLevel.SUPPORTED),
+                    () -> Programs.fencegate("", stat).contains("\"featureLevel\":" + level),
                     () -> Programs.fencegate("", stat));
         }
     }

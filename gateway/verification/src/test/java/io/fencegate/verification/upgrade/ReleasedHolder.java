@@ -11,11 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * Runs on the libraries of 1da1b4e5: holds one lock with the default TTL, writes numbered records, and between them
+ * Runs on the libraries of 0.5.0: holds one lock with the default TTL, writes numbered records, and between them
  * waits briefly for a lock that another client holds. A loss of its lock, or a grant of the other, ends it. For each
  * line of input it prints the number of its writes after one more; at "stop" it first releases its lock.
  *
- * <p>Its arguments are the URL and the two locks' names. {@code released/1da1b4e5/holder.py} does the same in Python.
+ * <p>Its arguments are the URL and the two locks' names. {@code released/a32f0bee7/holder.py} does the same in Python.
  */
 final class ReleasedHolder {
     private static final Duration WAIT = Duration.ofMillis(100);

@@ -8,6 +8,7 @@ import io.fencegate.app.process.ChildProcess;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.testsupport.Await;
 import io.fencegate.verification.harness.TestPython;
 import java.nio.file.Path;
@@ -27,8 +28,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three hosts of {@code fencegate server} go from release 1da1b4e5 to this one, one at a time, and back, while clients of both
- * releases hold locks with the default TTL. The system property {@code release.1da1b4e5} may name a built checkout, and
+ * Three hosts of {@code fencegate server} go from release 0.5.0 to this one, one at a time, and back, while clients of both
+ * releases hold locks with the default TTL. The system property {@code release.a32f0bee7} may name a built checkout, and
  * {@code python} an interpreter that has redis-py; otherwise the test builds the one and installs the other.
  *
  * <p>It runs alone, because the released servers keep deposing their leaders on an overloaded machine.
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 @Timeout(890)
 class RollingServerUpgradeIT {
+    private static final int RELEASED_LEVEL = 7;
     private static final long TIMEOUT_MS = 120_000;
     private static final String NEW_TLS = "new-tls";
 
@@ -69,7 +71,7 @@ class RollingServerUpgradeIT {
     }
 
     @Test
-    void from1da1b4e5NoLockOrWriteIsLost() throws Throwable {
+    void noLockOrWriteIsLost() throws Throwable {
         assertNothingIsLostDuring(gate -> upgrade());
     }
 
@@ -99,13 +101,14 @@ class RollingServerUpgradeIT {
     }
 
     private void createReleasedCluster() throws Exception {
-        checkout = Programs.build("1da1b4e5", buildDirectory);
+        checkout = Programs.build("a32f0bee7", buildDirectory);
         released = Programs.classPathOf(checkout);
         Programs.runRelease(checkout, "server", "secret", hosts.secret().toString(), "--client=" + hosts.login("app"));
         Programs.runRelease(checkout, "server", "create", "--node=0", "--dir=" + hosts.data(0), hosts.configOption());
         hosts.start(released, "server", 0, 1, 2);
         Programs.runRelease(
                 checkout, "sequencer", "access", "allow", "app", "", "acquire", "watch", hosts.configOption());
+        hosts.awaitFeatureLevel(RELEASED_LEVEL);
     }
 
     private void upgrade() {
@@ -127,7 +130,7 @@ class RollingServerUpgradeIT {
     }
 
     private void upgradeAndGoBack(final FencegateConnection gate) throws Exception {
-        hosts.startThisReleaseWith("--set=sequencer.feature.level=6");
+        hosts.startThisReleaseWith("--set=sequencer.feature.level=" + RELEASED_LEVEL);
         for (int host = 0; host < LoopbackHosts.COUNT; host++) {
             restart(host, THIS_RELEASE);
         }
@@ -138,13 +141,16 @@ class RollingServerUpgradeIT {
         IoUtil.delete(hosts.data(2).toFile(), false);
         hosts.start(THIS_RELEASE, "server", 2);
         final String status = String.join("\n", hosts.awaitHealthy());
-        assertTrue(status.contains("the feature level is held at 6"), status);
+        assertEquals(
+                FeatureLevel.SUPPORTED > RELEASED_LEVEL,
+                status.contains("the feature level is held at " + RELEASED_LEVEL),
+                status);
         final String backups = dataAndLogs.resolve("backups").toString();
         Programs.fencegate("", "backup", hosts.data(0).toString(), backups, hosts.configOption());
         Programs.runRelease(checkout, "audit", "--verify", backups);
 
         for (int host = LoopbackHosts.COUNT - 1; host >= 0; host--) {
-            assertEquals(6, hosts.counter(host, "sequencer", "featureLevel"));
+            assertEquals(RELEASED_LEVEL, hosts.counter(host, "sequencer", "featureLevel"));
             restart(host, released);
             Programs.runRelease(
                     checkout, "audit", "--verify", hosts.member(host).toString());
@@ -181,7 +187,7 @@ class RollingServerUpgradeIT {
                 path,
                 TestPython.findOrInstall(buildDirectory),
                 "-B",
-                "released/1da1b4e5/holder.py",
+                "released/a32f0bee7/holder.py",
                 hosts.tlsUrl("app"),
                 "old-python",
                 NEW_TLS);

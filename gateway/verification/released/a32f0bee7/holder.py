@@ -1,4 +1,4 @@
-"""Does what ReleasedHolder.java does, with the Python package of 1da1b4e5."""
+"""Does what ReleasedHolder.java does, with the Python package of 0.5.0."""
 
 import contextlib
 import select
