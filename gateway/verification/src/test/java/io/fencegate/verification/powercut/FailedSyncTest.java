@@ -136,6 +136,9 @@ class FailedSyncTest {
         }
 
         DirectoryCheck.verify(killed.resolve("archive"), killed.resolve("cluster"), killed.resolve("run"));
+        // The check has added the log's end to the catalog.
+        final Path catalog = killed.resolve("archive/archive.catalog");
+        cached.put(catalog, Files.readAllBytes(catalog));
         disk.restorePower();
 
         for (final Map.Entry<Path, byte[]> file : cached.entrySet()) {

@@ -10,14 +10,20 @@ import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.integrity.StoredBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.BitUtil;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads the archive's catalog and verifies its checksums, which Aeron writes but does not check at start-up. */
+/**
+ * Reads the archive's catalog and verifies its checksums, which Aeron writes but does not check at start-up. It also
+ * stores the ends of the recordings that a kill has left open.
+ */
 final class CatalogFile {
     static final String NAME = "archive.catalog";
 
@@ -66,6 +72,26 @@ final class CatalogFile {
         return recordings;
     }
 
+    /**
+     * Stores the end of an open recording, so that Aeron's {@code Catalog.recoverStopOffset} does not look for it. That
+     * method rejects an undamaged last frame if it is padding or lies at the edge of its read buffer, and can crash the
+     * JVM. Aeron's pull requests 2217, 2238 and 2263 fix some of these cases, but not the padding.
+     *
+     * <p>As in Aeron, the entry keeps its checksum. So this is one atomic write, and the next start verifies the end again.
+     */
+    static void storeStop(final Path file, final Recording recording, final long stop) throws IOException {
+        final ByteBuffer bytes =
+                ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(0, stop);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.position(
+                    recording.entryOffset() + HEADER + RecordingDescriptorDecoder.stopPositionEncodingOffset());
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+            channel.force(false);
+        }
+    }
+
     private static Recording entry(final Path file, final ByteBuffer bytes, final int offset) {
         final int body = offset + HEADER;
         final RecordingDescriptorDecoder entry = new RecordingDescriptorDecoder()
@@ -76,7 +102,7 @@ final class CatalogFile {
                         RecordingDescriptorDecoder.SCHEMA_VERSION);
         final long stop = entry.stopPosition();
         final boolean isExact = matchesChecksum(bytes, offset);
-        // After a kill, Aeron fills in these two fields without updating the checksum.
+        // After a kill, these two fields are filled in without updating the checksum.
         bytes.putLong(body + RecordingDescriptorDecoder.stopPositionEncodingOffset(), Aeron.NULL_VALUE);
         bytes.putLong(body + RecordingDescriptorDecoder.stopTimestampEncodingOffset(), Aeron.NULL_VALUE);
         if (!isExact && !matchesChecksum(bytes, offset)) {
@@ -84,6 +110,7 @@ final class CatalogFile {
         }
         return new Recording(
                 entry.recordingId(),
+                offset,
                 entry.startPosition(),
                 stop,
                 isExact && stop != Aeron.NULL_VALUE,

@@ -43,6 +43,7 @@ public final class DirectoryCheck {
 
     /**
      * Verifies a stopped node's files, erases a torn last frame, and puts on disk what may be only in the page cache.
+     * Afterwards the catalog has the end of every recording.
      *
      * @param archive the directory of the catalog and the segments
      * @param cluster the directory of the vote and {@code recording.log}
@@ -79,6 +80,13 @@ public final class DirectoryCheck {
         for (final RecordingScan scan : scans) {
             scan.eraseTornFrame();
         }
+        // This comes last, because a recording with a stored end must have all its frames on disk, and none that is
+        // torn.
+        for (final Recording recording : recordings.values()) {
+            if (recording.isOpen()) {
+                CatalogFile.storeStop(catalog, recording, ends.get(recording.id()));
+            }
+        }
     }
 
     /**
@@ -88,10 +96,11 @@ public final class DirectoryCheck {
     private void rewriteUnsynced(final Path cluster, final Path run) throws IOException {
         for (final Recording recording : recordings.values()) {
             final long end = ends.get(recording.id());
-            if (recording.isLog() && end > recording.start()) {
+            if ((recording.isLog() || recording.isOpen()) && end > recording.start()) {
                 final long base = recording.segmentBase(end - 1);
+                final long committed = recording.isLog() ? CommitMark.read(run) : 0;
                 final long synced =
-                        recording.isStopVerified() ? end : Math.max(CommitMark.read(run), end - recording.termLength());
+                        recording.isStopVerified() ? end : Math.max(committed, end - recording.termLength());
                 FileRewrite.rewrite(
                         recording.segment(archive, end - 1), Math.max(0, Math.min(synced, end) - base), end - base);
             }

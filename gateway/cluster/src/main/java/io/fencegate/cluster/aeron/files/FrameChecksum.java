@@ -1,9 +1,11 @@
 package io.fencegate.cluster.aeron.files;
 
+import io.aeron.archive.Archive;
 import io.aeron.archive.checksum.Checksum;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.protocol.DataHeaderFlyweight;
 import java.nio.ByteOrder;
+import java.util.Objects;
 
 /**
  * Aeron's CRC-32C of a frame's payload, plus protection for the header, which that CRC omits. Recording copies the
@@ -20,14 +22,28 @@ public final class FrameChecksum {
 
     private FrameChecksum() {}
 
-    /** Returns a checksum for recording, which also fills in the reserved value in the archive's private buffer. */
+    /**
+     * Returns a checksum for recording, which also fills in the reserved value in the archive's private buffer.
+     *
+     * <p>It throws {@link IndexOutOfBoundsException} for a frame that is not wholly in that buffer. Aeron passes such
+     * frames if it has to find the end of a recording; its pull request 2217 adds the same check.
+     */
     public static Checksum recording() {
         final Checksum crc = Checksums.crc32c();
         final DataHeaderFlyweight header = new DataHeaderFlyweight();
+        final int bufferLength = Archive.Configuration.fileIoMaxLength();
         return (address, offset, length) -> {
+            if (offset < HEADER) {
+                throw new IndexOutOfBoundsException("a frame begins before the archive's buffer: offset=" + offset);
+            }
             header.wrap(address + offset - HEADER, HEADER);
-            // Catalog entries pass through here too. Their header has the same length, and 0 in place of the type.
-            if (header.headerType() == DataHeaderFlyweight.HDR_TYPE_DATA) {
+            // Catalog entries pass through here too. Their header has the same length, and 0 in place of flags and
+            // type.
+            final boolean isData = header.headerType() == DataHeaderFlyweight.HDR_TYPE_DATA;
+            if (isData || header.flags() != 0) {
+                Objects.checkFromIndexSize(offset, length, bufferLength);
+            }
+            if (isData) {
                 header.reservedValue(firstWord(header));
             }
             return crc.compute(address, offset, length);

@@ -8,11 +8,13 @@ import java.nio.file.Path;
 /**
  * A catalog entry: the log, or one part of a snapshot. Immutable.
  *
+ * @param entryOffset where the entry begins in the catalog
  * @param stop the stop position, or -1 if the node was killed while recording
  * @param isStopVerified whether the entry's checksum covers a stop position
  */
 record Recording(
         long id,
+        int entryOffset,
         long start,
         long stop,
         boolean isStopVerified,

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.aeron.archive.Archive;
 import io.aeron.archive.checksum.Checksum;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.logbuffer.FrameDescriptor;
@@ -28,7 +29,7 @@ class RecordingScanTest {
     private static final int FRAME = 192;
     private static final int LAST = 2 * FRAME;
     private static final int SECTOR = 512;
-    private static final Recording OPEN = new Recording(0, 0, -1, false, 7, SEGMENT, SEGMENT, 1408, 100);
+    private static final Recording OPEN = new Recording(0, 0, 0, -1, false, 7, SEGMENT, SEGMENT, 1408, 100);
 
     @TempDir
     private Path archive;
@@ -87,6 +88,26 @@ class RecordingScanTest {
         Reference.reachabilityFence(buffer);
 
         assertEquals(1, reports[0]);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {DataHeaderFlyweight.HDR_TYPE_DATA, DataHeaderFlyweight.HDR_TYPE_PAD})
+    void recordingStaysInsideTheArchivesBuffer(final int type) {
+        final int length = Archive.Configuration.fileIoMaxLength();
+        final UnsafeBuffer memory = new UnsafeBuffer(ByteBuffer.allocateDirect(SEGMENT + length + SEGMENT));
+        final Checksum checksum = FrameChecksum.recording();
+        final DataHeaderFlyweight header = new DataHeaderFlyweight();
+        for (final int offset : new int[] {-FRAME, -32, length - FRAME + 32}) {
+            header.wrap(memory, SEGMENT + offset, 32);
+            header.frameLength(FRAME)
+                    .flags(DataHeaderFlyweight.BEGIN_AND_END_FLAGS)
+                    .headerType(type);
+
+            assertThrows(
+                    IndexOutOfBoundsException.class,
+                    () -> checksum.compute(memory.addressOffset() + SEGMENT, offset + 32, FRAME - 32));
+            assertEquals(0, header.reservedValue());
+        }
     }
 
     private RecordingScan scan(final byte[] bytes) throws IOException {
