@@ -1,20 +1,15 @@
 package io.fencegate.transport.driver;
 
-import io.aeron.ChannelUri;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
-import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
-import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -29,7 +24,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  *
  * <p>Runs on the driver's sender thread; allocates only for a new publication.
  */
-public class BlockSendEndpoint extends SendChannelEndpoint {
+public class BlockSendEndpoint extends LossTolerantSendEndpoint {
     /** No real MTU is as long. */
     private static final int BLOCK_LENGTH = 128 * 1024;
 
@@ -44,9 +39,6 @@ public class BlockSendEndpoint extends SendChannelEndpoint {
 
     private final Long2ObjectHashMap<Progress> publications = new Long2ObjectHashMap<>();
     private final SetupFlyweight setup = new SetupFlyweight();
-
-    /** Where Aeron has sent the last datagram. Empty if that may have changed. */
-    private final List<InetSocketAddress> destinations = new ArrayList<>();
 
     private final HeartbeatFilter heartbeats;
     private final int defaultMtuLength;
@@ -101,11 +93,6 @@ public class BlockSendEndpoint extends SendChannelEndpoint {
         super.unregisterForSend(publication);
     }
 
-    @Override
-    public final int send(final ByteBuffer buffer) {
-        return send(buffer, null);
-    }
-
     /** With a null address, it sends to the channel's own destinations. */
     @Override
     public int send(final ByteBuffer buffer, final InetSocketAddress address) {
@@ -118,7 +105,7 @@ public class BlockSendEndpoint extends SendChannelEndpoint {
             restoreMtu(buffer);
         }
         final Progress progress = buffer.remaining() > defaultMtuLength ? publications.get(Frames.key(buffer)) : null;
-        return progress == null ? sendDatagram(buffer, address) : sendBlock(buffer, address, progress);
+        return progress == null ? super.send(buffer, address) : sendBlock(buffer, address, progress);
     }
 
     private void restoreMtu(final ByteBuffer buffer) {
@@ -156,16 +143,18 @@ public class BlockSendEndpoint extends SendChannelEndpoint {
     private int sendSome(final ByteBuffer buffer, final InetSocketAddress address) {
         final int start = buffer.position();
         final int firstEnd = datagramEnd(buffer, start);
-        final boolean mayOffload =
-                (address != null || !destinations.isEmpty()) && System.nanoTime() - offloadFromNs >= 0;
-        final int segmentsEnd = mayOffload ? segmentsEnd(buffer, start, firstEnd) : firstEnd;
+        final int segmentsEnd = mayOffload() ? segmentsEnd(buffer, start, firstEnd) : firstEnd;
         if (segmentsEnd > firstEnd) {
-            if (trySendSegments(buffer.limit(segmentsEnd), address)) {
-                return buffer.hasRemaining() ? 0 : segmentsEnd - start;
+            final int sent = sendSegments(buffer.limit(segmentsEnd), address);
+            if (mayOffload()) {
+                if (sent == 0 && udpChannel.isMultiDestination()) {
+                    // Sending all of it again to the other destinations could fill the socket each time.
+                    pauseOffload();
+                }
+                return sent;
             }
-            pauseOffload();
         }
-        return sendDatagram(buffer.limit(firstEnd).position(start), address) == firstEnd - start ? firstEnd - start : 0;
+        return super.send(buffer.limit(firstEnd).position(start), address);
     }
 
     /** A datagram has as many whole frames as fit into the MTU. */
@@ -187,40 +176,21 @@ public class BlockSendEndpoint extends SendChannelEndpoint {
         return end;
     }
 
-    /** Returns false if the offload does not work. Otherwise the buffer has bytes left only if the socket is full. */
-    private boolean trySendSegments(final ByteBuffer buffer, final InetSocketAddress address) {
+    /** Pauses the offload if it does not work. The caller then sends the datagrams singly. */
+    private int sendSegments(final ByteBuffer buffer, final InetSocketAddress address) {
         if (sendDatagramChannel == null || !UdpOffload.trySegment(sendDatagramChannel, mtuLength)) {
-            return false;
+            pauseOffload();
+            return 0;
         }
         try {
-            if (address == null) {
-                sendToDestinations(buffer);
-            } else {
-                sendDatagramChannel.send(buffer, address);
-            }
-            return true;
-        } catch (final IOException failed) {
-            // Aeron reports the error if a single datagram has it too.
-            return false;
+            return super.send(buffer, address);
         } finally {
             UdpOffload.trySegment(sendDatagramChannel, 0);
         }
     }
 
-    private void sendToDestinations(final ByteBuffer buffer) throws IOException {
-        final int start = buffer.position();
-        for (int i = 0; i < destinations.size(); i++) {
-            if (sendDatagramChannel.send(buffer.position(start), destinations.get(i)) == 0) {
-                // Sending all of it again to the earlier destinations could fill the socket each time.
-                pauseOffload();
-                return;
-            }
-        }
-    }
-
-    private int sendDatagram(final ByteBuffer buffer, final InetSocketAddress address) {
-        destinations.clear();
-        return address == null ? super.send(buffer) : super.send(buffer, address);
+    private boolean mayOffload() {
+        return System.nanoTime() - offloadFromNs >= 0;
     }
 
     private void pauseOffload() {
@@ -228,40 +198,14 @@ public class BlockSendEndpoint extends SendChannelEndpoint {
     }
 
     @Override
-    public void sendHook(final ByteBuffer buffer, final InetSocketAddress address) {
-        if (address != null && !address.isUnresolved()) {
-            destinations.add(address);
-        }
+    void onFirstFailure() {
+        pauseOffload();
     }
 
     @Override
     public void resendHook(
             final int sessionId, final int streamId, final int termId, final int termOffset, final int length) {
         pauseOffload();
-    }
-
-    @Override
-    public void addDestination(final ChannelUri uri, final InetSocketAddress address, final long registrationId) {
-        destinations.clear();
-        super.addDestination(uri, address, registrationId);
-    }
-
-    @Override
-    public void removeDestination(final ChannelUri uri, final InetSocketAddress address) {
-        destinations.clear();
-        super.removeDestination(uri, address);
-    }
-
-    @Override
-    public void removeDestination(final long registrationId) {
-        destinations.clear();
-        super.removeDestination(registrationId);
-    }
-
-    @Override
-    public void resolutionChange(final String endpoint, final InetSocketAddress address) {
-        destinations.clear();
-        super.resolutionChange(endpoint, address);
     }
 
     private static Field findMtuLength() {
