@@ -698,6 +698,12 @@
         <data name="resource" id="4" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
+    <sbe:message name="SetGrantDelay" id="125" description="Sets what remains of a running grant delay; an operator's command, from feature level 8, with version 6 in its header">
+        <field name="clientId" id="1" type="int64" description="The operator's client"/>
+        <field name="requestId" id="2" type="int64" description="Unique for this client"/>
+        <field name="remainingMs" id="3" type="int64" description="For how much longer grants are withheld, from 0 to 48 hours"/>
+    </sbe:message>
+
     <sbe:message name="InspectedLeases" id="85" description="A page of live leases; while more is 1, request the next page after the name in last">
         <field name="requestId" id="1" type="int64" description="Of the InspectLeases"/>
         <field name="clientId" id="2" type="int64" description="The requesting client"/>

@@ -13,7 +13,7 @@ public final class WireLimits {
     public static final int PROTOCOL_VERSION = WriteEncoder.SCHEMA_VERSION;
 
     /** The newest version in the header of a sequencer command. */
-    public static final int COMMAND_VERSION = 5;
+    public static final int COMMAND_VERSION = 6;
 
     /** Shortest name of a resource, in bytes. */
     public static final int NAME_LENGTH_MIN = 1;

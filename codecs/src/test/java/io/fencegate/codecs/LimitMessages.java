@@ -3,6 +3,7 @@ package io.fencegate.codecs;
 import io.fencegate.codecs.wire.ChangeLimitsEncoder;
 import io.fencegate.codecs.wire.DescribeLimitsEncoder;
 import io.fencegate.codecs.wire.LimitsEncoder;
+import io.fencegate.codecs.wire.SetGrantDelayEncoder;
 import java.util.Map;
 
 /** The messages of the lease table's limits, with fixed values. */
@@ -27,6 +28,14 @@ final class LimitMessages {
                         .wrapAndApplyHeader(buffer, 0, header)
                         .clientId(0x1102030405060708L)
                         .requestId(0x1202030405060708L)
+                        .encodedLength());
+        messages.put(
+                "SetGrantDelay",
+                (buffer, header) -> new SetGrantDelayEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .clientId(0x1102030405060708L)
+                        .requestId(0x1202030405060708L)
+                        .remainingMs(0x1302030405060708L)
                         .encodedLength());
         messages.put("Limits", (buffer, header) -> {
             final LimitsEncoder limits = new LimitsEncoder()

@@ -17,6 +17,7 @@ import io.fencegate.codecs.wire.RaiseFloorEncoder;
 import io.fencegate.codecs.wire.ReleaseEncoder;
 import io.fencegate.codecs.wire.RenewEncoder;
 import io.fencegate.codecs.wire.RevokeEncoder;
+import io.fencegate.codecs.wire.SetGrantDelayEncoder;
 import io.fencegate.codecs.wire.UnwatchEncoder;
 import io.fencegate.codecs.wire.WatchEncoder;
 import io.fencegate.core.access.AccessChange;
@@ -227,6 +228,17 @@ public final class WireCommands {
                 .clientId(clientId)
                 .requestId(requestId);
         header.version(5);
+        return MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
+    }
+
+    /** Encodes a {@code SetGrantDelay}, and returns its length. */
+    public int setGrantDelay(final long clientId, final long requestId, final long remainingMs) {
+        final SetGrantDelayEncoder encoder = new SetGrantDelayEncoder()
+                .wrapAndApplyHeader(buffer, offset, header)
+                .clientId(clientId)
+                .requestId(requestId)
+                .remainingMs(remainingMs);
+        header.version(6);
         return MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
     }
 

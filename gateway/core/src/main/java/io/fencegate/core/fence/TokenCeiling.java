@@ -1,6 +1,7 @@
 package io.fencegate.core.fence;
 
 import io.fencegate.core.grant.Token;
+import io.fencegate.core.grant.TokenClock;
 import java.util.function.LongConsumer;
 
 /**
@@ -20,11 +21,8 @@ public final class TokenCeiling {
     /** How long after the last raised fence a gateway retires its ceiling. */
     public static final long IDLE_NS = 10_000_000_000L;
 
-    /**
-     * A heal past a ceiling takes one of the sequencer's 127 steps of the term offset. Tokens from this term on get no
-     * ceiling, which leaves the upper half of the steps to rebuilds and restores.
-     */
-    static final long TERM_LIMIT = (Token.TERM_MAX + 1) / 2;
+    /** A heal past a ceiling uses up tokens, so those from this term on get none. They are left to rebuilds. */
+    static final long TERM_LIMIT = Token.term(TokenClock.END);
 
     private final int headroom;
     private final long idleNs;

@@ -45,14 +45,17 @@ public final class FeatureLevel {
     /** A host can be replaced, and the cluster can be retired for a resize. */
     public static final int HOST_CHANGES = 7;
 
+    /** The tokens after a restore keep pace with the clock, and an operator can change a running grant delay. */
+    public static final int CLOCK_TOKENS = 8;
+
     /** The highest level that this release can apply. */
-    public static final int SUPPORTED = SHARED_SESSIONS;
+    public static final int SUPPORTED = CLOCK_TOKENS;
 
     /** The lowest level that an operator can hold. Older releases cannot read all files that this one writes. */
     public static final int HELD_MIN = CHECK_INS;
 
     /** The newest wire version of commands at each level, starting with {@link #INITIAL}. */
-    private static final int[] WIRE_VERSIONS = {1, 1, 1, 2, 3, 4, 5};
+    private static final int[] WIRE_VERSIONS = {1, 1, 1, 2, 3, 4, 5, 6};
 
     /** Greater than every tick timer ID. The IDs of a {@link BootstrapTimer} are negative. */
     private static final long TIMER_BASE = 1L << 62;

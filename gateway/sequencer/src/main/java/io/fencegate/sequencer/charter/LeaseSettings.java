@@ -20,6 +20,9 @@ public record LeaseSettings(LeaseLimits limits, SealKey.Source keyFile, long gra
     /** The longest grant delay, in milliseconds: twice the longest TTL. */
     public static final long GRANT_DELAY_MAX_MS = 2 * LeaseLimits.TTL_MAX_MS;
 
+    /** The grant delay that covers every lease, in milliseconds: the longest TTL, and a minute for its holder to stop. */
+    public static final long GRANT_DELAY_SAFE_MS = LeaseLimits.TTL_MAX_MS + 60_000;
+
     /**
      * Creates settings.
      *

@@ -27,6 +27,7 @@ import io.fencegate.codecs.wire.ReleaseDecoder;
 import io.fencegate.codecs.wire.ReleaseLaterDecoder;
 import io.fencegate.codecs.wire.RenewDecoder;
 import io.fencegate.codecs.wire.RevokeDecoder;
+import io.fencegate.codecs.wire.SetGrantDelayDecoder;
 import io.fencegate.codecs.wire.UnwatchDecoder;
 import io.fencegate.codecs.wire.WatchDecoder;
 import io.fencegate.core.grant.LeaseLimit;
@@ -80,6 +81,7 @@ public final class IngressAdapter {
     private final DescribeKeysDecoder describeKeys = new DescribeKeysDecoder();
     private final ChangeLimitsDecoder changeLimits = new ChangeLimitsDecoder();
     private final DescribeLimitsDecoder describeLimits = new DescribeLimitsDecoder();
+    private final SetGrantDelayDecoder setGrantDelay = new SetGrantDelayDecoder();
     private final IdentifyDecoder identify = new IdentifyDecoder();
     private final DetachDecoder detach = new DetachDecoder();
     private final DecodedCommand command = new DecodedCommand();
@@ -137,6 +139,7 @@ public final class IngressAdapter {
             case DescribeAccessDecoder.TEMPLATE_ID -> onDescribeAccess(buffer, offset, end);
             case ChangeLimitsDecoder.TEMPLATE_ID -> onChangeLimits(buffer, offset, end);
             case DescribeLimitsDecoder.TEMPLATE_ID -> onDescribeLimits(buffer, offset, end);
+            case SetGrantDelayDecoder.TEMPLATE_ID -> onSetGrantDelay(buffer, offset, end);
             case IdentifyDecoder.TEMPLATE_ID -> onIdentify(buffer, offset, end);
             case ChangeJournalsDecoder.TEMPLATE_ID -> onChangeJournals(buffer, offset, end);
             case DescribeJournalsDecoder.TEMPLATE_ID -> onDescribeJournals(buffer, offset, end);
@@ -405,6 +408,16 @@ public final class IngressAdapter {
                 changeLimits.requestId(),
                 changeLimits.revision(),
                 LeaseLimit.all(limit -> changeLimits.values(limit.code() - 1))));
+    }
+
+    private void onSetGrantDelay(final DirectBuffer buffer, final int offset, final int end) {
+        final int block = offset + WireLimits.HEADER_LENGTH;
+        if (!checkFinalBlock(buffer, block, SetGrantDelayDecoder.BLOCK_LENGTH, end)) {
+            return;
+        }
+        setGrantDelay.wrap(buffer, block, header.blockLength(), header.version());
+        command.from(setGrantDelay.clientId(), setGrantDelay.requestId()).name(buffer, block, 0);
+        handler.onSetGrantDelay(command, setGrantDelay.remainingMs());
     }
 
     private void onDescribeLimits(final DirectBuffer buffer, final int offset, final int end) {

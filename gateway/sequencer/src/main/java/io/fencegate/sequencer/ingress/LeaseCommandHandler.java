@@ -106,6 +106,11 @@ public interface LeaseCommandHandler {
         onMalformed(command.clientId(), command.requestId());
     }
 
+    /** Sets what remains of a running grant delay. The time may be out of range. By default this is refused. */
+    default void onSetGrantDelay(final DecodedCommand command, final long remainingMs) {
+        onMalformed(command.clientId(), command.requestId());
+    }
+
     /** Registers or forgets a journal. By default this is refused, as in releases without the registry. */
     default void onChangeJournals(final long clientId, final long requestId, final JournalChange change) {
         onMalformed(clientId, requestId);

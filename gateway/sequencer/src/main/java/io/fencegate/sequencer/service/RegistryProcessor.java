@@ -3,7 +3,7 @@ package io.fencegate.sequencer.service;
 import io.aeron.cluster.service.ClientSession;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Sealer;
-import io.fencegate.core.grant.Token;
+import io.fencegate.core.grant.TokenClock;
 import io.fencegate.core.lease.command.CheckInMac;
 import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
@@ -20,9 +20,6 @@ import io.fencegate.sequencer.egress.RegistryPublisher;
  * <p>Runs on the service thread.
  */
 final class RegistryProcessor {
-    /** Without a seal key a token can be forged, so one check-in must not use up more than half of the terms. */
-    private static final long UNSEALED_TERM_LIMIT = 1L << (Token.TERM_BITS - 1);
-
     private final JournalRegistry registry = new JournalRegistry();
     private final RegistryPublisher egress = new RegistryPublisher();
     private final FeatureLevel features;
@@ -101,7 +98,7 @@ final class RegistryProcessor {
                     session, clientId, requestId, hasKey ? LeaseVerdict.BAD_SEAL : LeaseVerdict.NOT_ALLOWED);
             return;
         }
-        if (request.tokenRaise() > 0 && (hasKey || Token.term(request.tokenRaise()) < UNSEALED_TERM_LIMIT)) {
+        if (request.tokenRaise() > 0 && (hasKey || request.tokenRaise() < unsealedLimit())) {
             tokens.raiseAbove(request.tokenRaise());
         }
         final long token = request.kind() == CheckIn.Kind.FLOOR ? tokens.next() : tokens.peek();
@@ -131,6 +128,11 @@ final class RegistryProcessor {
                 clientId,
                 requestId,
                 isOperator ? registry.page(from, RegistryPublisher.ENTRIES_PER_PAGE_MAX) : null);
+    }
+
+    /** Without a seal key a token can be forged, so one check-in must not use up the tokens. */
+    private long unsealedLimit() {
+        return tokens.hasClockRange() ? TokenClock.END : TokenClock.START;
     }
 
     private boolean hasCheckIns() {
