@@ -7,7 +7,7 @@ import io.fencegate.client.session.lease.SequencerLimits;
 import java.util.function.LongFunction;
 
 /**
- * Blocking calls that read and change the limits of the sequencer's lease table.
+ * Blocking calls that read and change the limits of the sequencer's lease table, and its grant delay.
  *
  * <p>Not thread-safe: use it on its client's thread.
  */
@@ -29,7 +29,8 @@ public final class LimitCalls {
      * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public SequencerLimits now() {
-        return call(requestId -> LeaseCommand.describeLimits(clientId, requestId));
+        return call(requestId -> LeaseCommand.describeLimits(clientId, requestId))
+                .limits();
     }
 
     /**
@@ -43,14 +44,32 @@ public final class LimitCalls {
      * @throws io.fencegate.client.error.NotReachableException if the call times out; the change may have been applied
      */
     public SequencerLimits change(final SequencerLimits wanted) {
-        return call(requestId -> LeaseCommand.changeLimits(clientId, requestId, wanted));
+        return call(requestId -> LeaseCommand.changeLimits(clientId, requestId, wanted))
+                .limits();
     }
 
-    private SequencerLimits call(final LongFunction<LeaseCommand> command) {
+    /**
+     * Sets for how much longer a restored or rebuilt sequencer withholds grants. This is an operator call. A delay that
+     * has ended does not start again.
+     *
+     * @param remainingMs 0 to 48 hours, within which every holder of the lost sequencer must have stopped
+     * @return what remains of the delay, in milliseconds; 0 if the sequencer grants
+     * @throws io.fencegate.client.error.LeaseRefusedException with {@code NOT_ALLOWED}; or with {@code MALFORMED} if the
+     *     time is out of range, or the sequencer is below feature level 8
+     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer refuses the login
+     * @throws io.fencegate.client.error.NotReachableException if the call times out; the change may have been applied
+     */
+    public long setGrantDelayMs(final long remainingMs) {
+        return call(requestId -> LeaseCommand.setGrantDelay(clientId, requestId, remainingMs))
+                .state()
+                .remainingMs();
+    }
+
+    private LeaseAnswer call(final LongFunction<LeaseCommand> command) {
         final LeaseAnswer response = calls.call(command);
         if (response.verdict() != null) {
             throw Refusals.of("", 0, response);
         }
-        return response.limits();
+        return response;
     }
 }

@@ -27,6 +27,7 @@ import io.fencegate.codecs.wire.ReleaseEncoder;
 import io.fencegate.codecs.wire.ReleaseLaterEncoder;
 import io.fencegate.codecs.wire.RenewEncoder;
 import io.fencegate.codecs.wire.RevokeEncoder;
+import io.fencegate.codecs.wire.SetGrantDelayEncoder;
 import io.fencegate.codecs.wire.UnwatchEncoder;
 import io.fencegate.codecs.wire.WatchEncoder;
 import io.fencegate.core.grant.ResourceName;
@@ -101,6 +102,7 @@ public final class CommandPublisher {
             case DESCRIBE_JOURNALS -> describeJournals(command);
             case CHANGE_JOURNALS -> changeJournals(command);
             case CHECK_IN -> checkIn(command);
+            case SET_GRANT_DELAY -> setGrantDelay(command);
         };
     }
 
@@ -289,6 +291,15 @@ public final class CommandPublisher {
                 .clientId(command.clientId())
                 .requestId(command.requestId());
         return describeLimits.encodedLength();
+    }
+
+    private int setGrantDelay(final LeaseCommand command) {
+        return new SetGrantDelayEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .clientId(command.clientId())
+                .requestId(command.requestId())
+                .remainingMs(command.delayMs())
+                .encodedLength();
     }
 
     private int changeLimits(final LeaseCommand command) {

@@ -307,7 +307,10 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         described.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer response = session.due(CommandKind.DESCRIBE, described.clientId(), described.requestId());
+        LeaseAnswer response = session.due(CommandKind.DESCRIBE, described.clientId(), described.requestId());
+        if (response == null) {
+            response = session.due(CommandKind.SET_GRANT_DELAY, described.clientId(), described.requestId());
+        }
         if (response != null) {
             response.onDescribed(new LeaseState(
                     described.resource(),

@@ -97,6 +97,7 @@ class EgressAdapterTest {
                     case DESCRIBE_KEYS -> LeaseCommand.describeKeys(CLIENT, REQUEST);
                     case CHANGE_KEY ->
                         LeaseCommand.changeKey(CLIENT, REQUEST, new KeyChange(SealKey.Action.ADD, 3, 2, 1));
+                    case SET_GRANT_DELAY -> LeaseCommand.setGrantDelay(CLIENT, REQUEST, 4);
                     case DESCRIBE_LIMITS -> LeaseCommand.describeLimits(CLIENT, REQUEST);
                     case CHANGE_LIMITS -> LeaseCommand.changeLimits(CLIENT, REQUEST, LIMITS);
                     case CHECK_IN ->
@@ -164,6 +165,7 @@ class EgressAdapterTest {
         "REVOKE, REVOKED 7/8 LeaseState[resource=orders; holder=0000000000000002; token=1; ttlMs=0; remainingMs=0; waiters=0"
                 + "; identity=HolderIdentity[label=; principal=Principal[name=]]]",
         "CANCEL_WAIT, CANCELLED",
+        "SET_GRANT_DELAY, remaining 4",
         "DESCRIBE_LAST_END, LastEnd[agoMs=3; isExact=true]",
         "RAISE_FLOOR, FLOOR_RAISED 65536",
         "WATCH, revision 6",
@@ -193,6 +195,7 @@ class EgressAdapterTest {
             case REVOKE -> answer.verdict() + " " + answer.token() + "/" + answer.seal() + " " + answer.state();
             case RAISE_FLOOR -> answer.verdict() + " " + answer.termOffset();
             case DESCRIBE_LAST_END -> answer.lastEnd().toString();
+            case SET_GRANT_DELAY -> "remaining " + answer.state().remainingMs();
             case WATCH -> "revision " + answer.revision();
             case DESCRIBE_KEYS, CHANGE_KEY -> answer.keys().toString();
             case DESCRIBE_LIMITS, CHANGE_LIMITS ->
@@ -357,7 +360,7 @@ class EgressAdapterTest {
             case LIST_WAITERS -> encodeWaiters();
             case RENEW -> encodeEvent((short) 1);
             case RELEASE -> encodeEvent((short) 3);
-            case DESCRIBE ->
+            case DESCRIBE, SET_GRANT_DELAY ->
                 ended(new DescribedEncoder()
                         .wrapAndApplyHeader(buffer, 0, header)
                         .requestId(REQUEST)

@@ -43,7 +43,6 @@ final class ActiveLeases {
     private long waitOrderLast;
     private LeaseEntry mostWanted;
     private long handOverWork;
-    private long ttlLongestMs;
     private boolean areGrantsTimed;
     private LeaseTimeSink times = LeaseTimeSink.NONE;
 
@@ -295,13 +294,6 @@ final class ActiveLeases {
         leases.add(lease);
         leasesByDeadline.add(lease);
         lease.holder().leaseStarted();
-        ttlLongestMs = Math.max(ttlLongestMs, lease.ttlMs());
-    }
-
-    long takeTtlLongestMs() {
-        final long longestMs = ttlLongestMs;
-        ttlLongestMs = 0;
-        return longestMs;
     }
 
     /** Appends a wait to its lease's queue. */
@@ -339,7 +331,7 @@ final class ActiveLeases {
         final NameTree<LeaseEntry> queues = withheld.queues();
         for (LeaseEntry queue = queues.first(); queue != null; queue = queues.next(queue)) {
             visitor.onLease(
-                    0, 0, 0, queue.deadlineMs(), queue.name(), 0, queue.name().capacity());
+                    0, 0, 0, withheld.endMs(), queue.name(), 0, queue.name().capacity());
             visitWaits(queue, command, visitor);
         }
     }
@@ -399,8 +391,6 @@ final class ActiveLeases {
     }
 
     private void publishEvent(final LeaseEventKind kind, final LeaseEntry lease, final long logTimeMs) {
-        // A delayed release may outlast the TTL.
-        ttlLongestMs = Math.max(ttlLongestMs, Math.max(lease.ttlMs(), lease.remainingMs(logTimeMs)));
         watches.publish(kind, lease.holder().id(), lease.token(), lease.remainingMs(logTimeMs), lease.name());
     }
 

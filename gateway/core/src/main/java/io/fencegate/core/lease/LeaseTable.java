@@ -312,12 +312,12 @@ public final class LeaseTable {
         leases.withheld().until(logTimeMs);
     }
 
-    /**
-     * Returns the longest TTL or release delay of the leases that were granted, renewed, released or loaded since the
-     * previous call, or 0. No response depends on it.
-     */
-    public long takeTtlLongestMs() {
-        return leases.takeTtlLongestMs();
+    /** Sets for how much longer grants are withheld. A delay that has ended does not start again. */
+    public void changeWithholding(final long remainingMs, final long logTimeMs) {
+        if (withheldMs(logTimeMs) > 0) {
+            // An end of 0 stands for no delay, and so for no queues.
+            withholdUntil(Math.max(1, logTimeMs + remainingMs));
+        }
     }
 
     /** Returns for how much longer grants are withheld, or 0. */

@@ -19,6 +19,7 @@ import io.fencegate.core.registry.JournalChange;
 import io.fencegate.sequencer.bootstrap.BootstrapTracker;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import io.fencegate.sequencer.bootstrap.SealKeyTracker;
+import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.egress.InspectionPublisher;
 import io.fencegate.sequencer.egress.PagePublisher;
 import io.fencegate.sequencer.ingress.LeaseCommandHandler;
@@ -265,6 +266,22 @@ final class CommandProcessor implements LeaseCommandHandler {
     public void onDescribeLimits(final long clientId, final long requestId) {
         if (isAdmitted(clientId, requestId)) {
             responses.onLimits(session, clientId, requestId, table.limits());
+        }
+    }
+
+    /** The response is that of a query for a resource that nobody holds, which has the remaining delay. */
+    @Override
+    public void onSetGrantDelay(final DecodedCommand command, final long remainingMs) {
+        if (remainingMs < 0 || remainingMs > LeaseSettings.GRANT_DELAY_MAX_MS) {
+            onMalformed(command.clientId(), command.requestId());
+        } else if (tryStart(command)) {
+            if (table.access().mayOperate(principal)) {
+                table.changeWithholding(remainingMs, logTimeMs);
+                responses.onDescribed(command, 0, 0, 0, table.withheldMs(logTimeMs), 0);
+            } else {
+                responses.onRefused(session, command.clientId(), command.requestId(), LeaseVerdict.NOT_ALLOWED);
+            }
+            responses.onCommandEnd();
         }
     }
 

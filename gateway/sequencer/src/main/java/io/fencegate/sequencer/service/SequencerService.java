@@ -350,7 +350,6 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         counters.onJournals(journals.registry().entries().size());
         counters.onLimits(table.limits().current());
         counters.onOperatorState(table.access(), table.limits());
-        counters.onTtl(table.takeTtlLongestMs());
         counters.onGrantsWithheld(table.withheldMs(clock.logTimeMs()));
         return mirror.poll();
     }
@@ -456,6 +455,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     /** Advances log time, as every log entry must, and returns it. */
     private long advance(final long timestamp) {
         counters.onApplied(cluster.logPosition());
+        tokens.onClock(timestamp);
         table.onClock(timestamp, clock.advance(tokens.leadershipTermId(), timestamp));
         return clock.logTimeMs();
     }
@@ -464,6 +464,9 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         if (features.level() >= FeatureLevel.SHARED_SESSIONS) {
             table.enableSharedSessions();
             responses.routeOnlyWaiters(holders());
+        }
+        if (features.level() >= FeatureLevel.CLOCK_TOKENS) {
+            tokens.enableClockRange();
         }
     }
 

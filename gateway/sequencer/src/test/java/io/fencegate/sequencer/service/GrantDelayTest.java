@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
 import io.fencegate.sequencer.charter.LeaseSettings;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class GrantDelayTest {
     private static final long DELAY_MS = 20_000;
     private static final long END_MS = 1000 + DELAY_MS;
+    private static final long LEVEL_TIMER = (1L << 62) + FeatureLevel.CLOCK_TOKENS;
     private static final long CONFIG_TIMER =
             Long.MIN_VALUE | 1L << 62 | new BootstrapConfig(1, ServiceFixture.TICK_MS, ServiceFixture.LIMITS).digest();
 
@@ -118,6 +120,45 @@ class GrantDelayTest {
     }
 
     @Test
+    void anOperatorChangesWhatRemainsUntilItHasEnded() {
+        fixture.fire(LEVEL_TIMER, 1000);
+        fixture.acquire(1, 1000, 7, 1, 60_000);
+        setRemaining(fixture, 1000, LeaseSettings.GRANT_DELAY_MAX_MS + 1);
+        setRemaining(fixture, 1000, -1);
+        setRemaining(fixture, 1000, 30_000);
+        setRemaining(fixture, 2000, 500);
+        assertEquals(
+                List.of(
+                        "1: Queued client=7 place=1",
+                        "1: MALFORMED client=9 token=0 holder=0 end=UNKNOWN",
+                        "1: MALFORMED client=9 token=0 holder=0 end=UNKNOWN",
+                        "1: Described holder=0 token=0 ttl=0 remaining=30000 waiters=0 name=",
+                        "1: Described holder=0 token=0 ttl=0 remaining=500 waiters=0 name="),
+                fixture.takeSaid());
+
+        final ServiceFixture restarted = restarted(fixture);
+        restarted.acquire(1, 2499, 8, 1, 0, "other");
+        restarted.acquire(1, 2500, 7, 1, 60_000);
+        setRemaining(restarted, 2500, 30_000);
+        final List<String> said = restarted.takeSaid();
+        assertEquals("1: Denied holder=0 token=0 remaining=1", said.get(0));
+        assertTrue(said.get(1).startsWith("1: Granted client=7 request=1 "), said::toString);
+        assertEquals("1: Described holder=0 token=0 ttl=0 remaining=0 waiters=0 name=", said.get(said.size() - 1));
+    }
+
+    @Test
+    void itCannotBeChangedBeforeAllNodesCanDoThat() {
+        setRemaining(fixture, 1000, 0);
+        fixture.acquire(1, 1000, 7, 1, 0);
+
+        assertEquals(
+                List.of(
+                        "1: MALFORMED client=9 token=0 holder=0 end=UNKNOWN",
+                        "1: Denied holder=0 token=0 remaining=20000"),
+                fixture.takeSaid());
+    }
+
+    @Test
     void neitherAnOutageNorAClockJumpEndsIt() {
         final ServiceFixture restarted = restarted(fixture);
         restarted.term(1, 900_000);
@@ -191,6 +232,10 @@ class GrantDelayTest {
             case 3 -> node -> node.acquire(1, nowMs, client, requestId, 6000);
             default -> node -> node.acquire(1, nowMs, client, requestId, waitMs, name);
         };
+    }
+
+    private static void setRemaining(final ServiceFixture node, final long nowMs, final long remainingMs) {
+        node.message(1, nowMs, node.commands().setGrantDelay(9, 1, remainingMs));
     }
 
     private static ServiceFixture bootstrapped(final LeaseLimits limits) {

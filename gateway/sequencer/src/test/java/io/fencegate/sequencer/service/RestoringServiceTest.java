@@ -66,21 +66,18 @@ class RestoringServiceTest {
     }
 
     @Test
-    void theLongestTtlIsReportedOnceAndAgainAfterASnapshot() {
+    void onlyAnOperatorEndsTheDelay() {
+        node.fire((1L << 62) + FeatureLevel.CLOCK_TOKENS, 1000);
         register();
         node.setFloor(1, 1000, ++requestId, FLOOR);
-        node.message(1, AFTER_THE_DELAY, node.commands().acquire(7, ++requestId, 600_000, 0, "long"));
-        acquire(1, 7, AFTER_THE_DELAY);
+        node.takeSaid();
 
-        assertEquals(600_000, takeTtlLongestMs());
-        assertEquals(0, takeTtlLongestMs());
-        restart();
-        assertEquals(600_000, takeTtlLongestMs());
-    }
-
-    private long takeTtlLongestMs() {
-        node.service.doBackgroundWork(0);
-        return node.counters.takeTtlLongestMs();
+        node.message(2, 1000, node.commands().setGrantDelay(8, ++requestId, 0));
+        assertTrue(node.takeSaid().get(0).startsWith("2: NOT_ALLOWED"));
+        assertTrue(acquire(1, 7, 1000).startsWith("1: Denied"));
+        node.message(1, 1000, node.commands().setGrantDelay(7, ++requestId, 0));
+        assertTrue(node.takeSaid().get(0).contains(" remaining=0 "));
+        assertTrue(acquire(1, 7, 1000).startsWith("1: Granted"));
     }
 
     private void assertWaiting() {

@@ -45,5 +45,7 @@ public enum CommandKind {
     /** Lists a page of the live leases with their ages. */
     INSPECT,
     /** Lists a page of a resource's waiters. */
-    LIST_WAITERS
+    LIST_WAITERS,
+    /** Sets what remains of a running grant delay. */
+    SET_GRANT_DELAY
 }

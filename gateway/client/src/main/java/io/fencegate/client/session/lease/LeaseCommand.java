@@ -212,6 +212,13 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
         return command;
     }
 
+    /** Sets what remains of a running grant delay. Below feature level 8 it gets {@code MALFORMED}. */
+    public static LeaseCommand setGrantDelay(final long clientId, final long requestId, final long remainingMs) {
+        final LeaseCommand command = new LeaseCommand(CommandKind.SET_GRANT_DELAY, clientId, requestId, "");
+        command.referredId = remainingMs;
+        return command;
+    }
+
     /** Lists the registered journals from an index on. */
     public static LeaseCommand describeJournals(final long clientId, final long requestId, final int from) {
         final LeaseCommand command = new LeaseCommand(CommandKind.DESCRIBE_JOURNALS, clientId, requestId, "");
@@ -265,7 +272,7 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
         return waitMs;
     }
 
-    /** {@return the delay of a release} */
+    /** {@return the delay of a release, or what is to remain of the grant delay} */
     public long delayMs() {
         return referredId;
     }
