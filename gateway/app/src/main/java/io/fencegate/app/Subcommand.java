@@ -23,6 +23,7 @@ import io.fencegate.app.lock.PermitsCommand;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.AccessCommand;
 import io.fencegate.app.request.DeleteCommand;
+import io.fencegate.app.request.GrantDelayCommand;
 import io.fencegate.app.request.JournalsCommand;
 import io.fencegate.app.request.KeysCommand;
 import io.fencegate.app.request.LeasesCommand;
@@ -165,6 +166,7 @@ enum Subcommand {
                         .addSubcommand(new KeysCommand(terminal))
                         .addSubcommand(new AccessCommand(terminal))
                         .addSubcommand(new LimitsCommand(terminal))
+                        .addSubcommand(new GrantDelayCommand(terminal))
                         .addSubcommand(new JournalsCommand(terminal));
             case INIT -> new InitCommand(terminal);
             case GATEWAY -> new GatewayCommand(terminal);

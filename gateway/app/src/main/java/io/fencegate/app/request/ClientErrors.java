@@ -307,7 +307,8 @@ public final class ClientErrors {
                 refused.verdict()
                         + ": the sequencer withholds grants until the leases from before its restore or rebuild have ended"
                         + " (sequencer.grant.delay): resource=" + refused.resource() + " remainingMs=" + remainingMs
-                        + "; try again after that time",
+                        + "; try again after that time. An operator who knows that those leases end sooner can run:"
+                        + " fencegate sequencer grant-delay TIME",
                 new JsonObject()
                         .put("verdict", refused.verdict().name())
                         .put("resource", refused.resource())

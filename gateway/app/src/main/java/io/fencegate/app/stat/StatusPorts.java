@@ -170,7 +170,7 @@ public final class StatusPorts implements AutoCloseable {
                     "commit",
                     Version.commit().strip(),
                     "boundFloors",
-                    "true",
+                    "clock",
                     "missing",
                     metrics.stateOfMissing(),
                     "secret",

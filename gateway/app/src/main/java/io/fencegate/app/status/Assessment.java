@@ -163,7 +163,8 @@ final class Assessment {
         final long withheldMs =
                 leaderOf(cluster).orElseThrow().number("grantsWithheldMs").orElse(0);
         if (withheldMs > 0) {
-            outages.add(cluster + " withholds grants after a restore or rebuild: remainingMs=" + withheldMs);
+            outages.add(cluster + " withholds grants after a restore or rebuild: remainingMs=" + withheldMs
+                    + "; if the earlier leases end sooner, run fencegate sequencer grant-delay TIME");
         }
         final List<String> needed = members.stream()
                 .map(Server::host)

@@ -3,7 +3,6 @@ package io.fencegate.assembly.change;
 import io.fencegate.assembly.control.ControlClient;
 import io.fencegate.assembly.control.FinalStates;
 import io.fencegate.assembly.control.HostList;
-import io.fencegate.assembly.control.HostState;
 import io.fencegate.assembly.control.Message;
 import io.fencegate.assembly.control.Request;
 import io.fencegate.assembly.report.AssemblyException;
@@ -140,13 +139,10 @@ public final class Resize {
         final List<String> donors = new ArrayList<>(survey.current().members());
         donors.removeIf(donor -> !survey.states().containsKey(donor)
                 || survey.states().get(donor).gatewayCluster() == 0);
-        final List<String> ttls =
-                survey.states().values().stream().map(HostState::ttls).toList();
         Collections.rotate(donors, plan.members().indexOf(host));
         return Message.EMPTY
                 .with(plan)
                 .with("donors", String.join("\n", donors))
-                .with("ttls", String.join("\n", ttls))
                 .with(
                         "gatewayCluster",
                         donors.isEmpty()

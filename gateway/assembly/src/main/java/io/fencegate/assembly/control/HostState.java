@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
  * @param hasFinalStates whether it has stored those for that plan
  * @param secrets fingerprints of its secret file and seal keys
  * @param plans of the resizes that it is prepared for
- * @param ttls the longest TTLs that it knows of, for a host that joins
  */
 public record HostState(
         HostList list,
@@ -25,8 +24,7 @@ public record HostState(
         long decided,
         boolean hasFinalStates,
         String secrets,
-        List<HostList> plans,
-        String ttls) {
+        List<HostList> plans) {
     /** How far a host has come. The names are sent. */
     public enum Status {
         /** It has neither a log nor a journal. */
@@ -64,7 +62,6 @@ public record HostState(
                 .with("decided", decided)
                 .with("hasFinalStates", hasFinalStates)
                 .with("secrets", secrets)
-                .with("ttls", ttls)
                 .with("plans", plans.stream().map(HostList::toString).collect(Collectors.joining("\n")));
     }
 
@@ -77,7 +74,6 @@ public record HostState(
                 message.number("decided"),
                 Boolean.parseBoolean(message.text("hasFinalStates")),
                 message.text("secrets"),
-                message.text("plans").lines().map(HostList::parse).toList(),
-                message.text("ttls"));
+                message.text("plans").lines().map(HostList::parse).toList());
     }
 }

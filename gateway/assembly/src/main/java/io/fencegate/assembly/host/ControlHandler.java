@@ -118,7 +118,6 @@ final class ControlHandler implements AutoCloseable {
     private Message copy(final HostList plan, final Message message) {
         synchronized (host) {
             requirePrepared(plan);
-            host.inheritTtls(message.text("ttls"));
             if (ownGateway(plan).isEmpty()) {
                 if (!isWarm) {
                     isWarm = true;

@@ -9,7 +9,6 @@ import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureKind;
-import io.fencegate.assembly.restore.TtlHistory;
 import io.fencegate.assembly.threads.Pinning;
 import io.fencegate.replica.service.ReplicaService;
 import io.fencegate.sequencer.SequencerNode;
@@ -98,13 +97,7 @@ final class Host implements AutoCloseable {
                 staged.map(HostList::plan).orElseGet(this::retiredFor),
                 staged.isPresent(),
                 setup.secrets(),
-                plans,
-                TtlHistory.of(setup.directory()));
-    }
-
-    /** Stores the TTLs of {@link HostState#ttls}. */
-    void inheritTtls(final String ttls) {
-        TtlHistory.inherit(setup.directory(), ttls);
+                plans);
     }
 
     /** Throws what keeps the host from serving. */

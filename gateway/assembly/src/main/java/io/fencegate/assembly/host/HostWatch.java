@@ -105,7 +105,6 @@ final class HostWatch implements AutoCloseable {
         while (true) {
             final HostSlot own = host.slot();
             final Map<String, HostState> states = client.statesOf(hostsToAsk(own));
-            states.values().forEach(state -> host.inheritTtls(state.ttls()));
             synchronized (host) {
                 // A list that another host has shown meanwhile may name other hosts, and starts no servers.
                 if (own.equals(host.slot())) {
