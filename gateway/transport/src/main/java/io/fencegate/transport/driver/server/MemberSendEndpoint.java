@@ -5,14 +5,17 @@ import io.aeron.CommonContext;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.SendChannelEndpointSupplier;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.StatusMessageFlyweight;
 import io.fencegate.transport.net.HostAddresses;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
@@ -39,6 +42,9 @@ public class MemberSendEndpoint extends BoundSendEndpoint {
     /** Whether the only target has no address. Its socket is still connected to the earlier one. */
     private boolean isUnrouted;
 
+    /** Null unless this endpoint sends the Raft log. */
+    private LogStatuses log;
+
     MemberSendEndpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context) {
         super(channel, status, context);
         names = context.nameResolver() instanceof MemberNameResolver members ? members : null;
@@ -56,6 +62,34 @@ public class MemberSendEndpoint extends BoundSendEndpoint {
     static boolean isReplaceable(final MediaDriver.Context context) {
         return (context.sendChannelEndpointSupplier() == null || context.sendChannelEndpointSupplier() == SUPPLIER)
                 && System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null;
+    }
+
+    @Override
+    public void registerForSend(final NetworkPublication publication) {
+        super.registerForSend(publication);
+        if (udpChannel.isMultiDestination()) {
+            log = new LogStatuses(publication);
+        }
+    }
+
+    @Override
+    public void unregisterForSend(final NetworkPublication publication) {
+        if (log != null && log.isOf(publication)) {
+            log = null;
+        }
+        super.unregisterForSend(publication);
+    }
+
+    @Override
+    public void onStatusMessage(
+            final StatusMessageFlyweight message,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final DriverConductorProxy conductor) {
+        if (log == null || !log.tryAccept(message, source, conductor)) {
+            super.onStatusMessage(message, buffer, length, source, conductor);
+        }
     }
 
     @Override

@@ -27,7 +27,8 @@ import org.agrona.concurrent.status.CountersReader;
  * 200 ms and 100 ms. This class sends them early, and leaves any repeats to those timers.
  *
  * <p>It sets the package-private field {@code timeOfLastSetupNs} of {@code NetworkPublication}.
- * <a href="https://github.com/aeron-io/aeron/pull/2117">Aeron pull request 2117</a> removes the first wait, after 1.52.
+ * <a href="https://github.com/aeron-io/aeron/pull/2117">Aeron pull request 2117</a> removes the first wait, and
+ * <a href="https://github.com/aeron-io/aeron/pull/2233">pull request 2233</a> the second.
  *
  * <p>Runs in the duty cycle of a driver whose sender and receiver share a thread.
  */

@@ -30,7 +30,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  *
  * <p>Aeron still trusts its network: a forged sequence of valid but overlapping frames can mislead it.
  *
- * <p>After 1.52, Aeron checks frame lengths itself (commits 14d4080aab and ba0aa08860). No upstream issue is known.
+ * <p>After 1.52, Aeron checks frame lengths itself (commits 14d4080aab, ba0aa08860 and e9652c4dfb).
  *
  * <p>Runs on the driver's receiver thread.
  */
@@ -82,7 +82,13 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
             dropped.incrementRelease();
             return;
         }
-        super.onSetupMessage(header, buffer, length, source, transportIndex);
+        try {
+            super.onSetupMessage(header, buffer, length, source, transportIndex);
+        } catch (final Exception failed) {
+            // A driver with one thread, like a cluster node's, creates the image inside that call.
+            FailedImages.forget(dispatcher(), header.sessionId(), header.streamId());
+            throw failed;
+        }
     }
 
     @Override
