@@ -12,6 +12,7 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.exceptions.AeronException;
 import io.fencegate.cluster.NodeListener.Reason;
+import io.fencegate.cluster.aeron.ClientTimeouts;
 import io.fencegate.cluster.aeron.ClusterErrors;
 import io.fencegate.cluster.aeron.TruncationDetector;
 import io.fencegate.cluster.aeron.election.JoinWatchdog;
@@ -272,6 +273,7 @@ public final class ClusterNode implements AutoCloseable {
         driver = MediaDriver.launch(driverContext);
         latency.start(contexts.maintenance(), directories.run().toPath());
         archive = Archive.launch(idleStrategies.archive(contexts.archive(this::onDamagedFrame)));
+        ClientTimeouts.preventCrash(archive);
         hosted.onDriverLaunched(this);
         idleStrategies.adaptTo(hosted::serviceSignal, hosted::runsDriver);
         maintenance = newMaintenanceAgent();
@@ -341,6 +343,7 @@ public final class ClusterNode implements AutoCloseable {
                 this::onServiceError,
                 () -> onComponentLost("service container")));
         hosted.configure(serviceContext);
+        ClientTimeouts.preventDeadlock(serviceContext);
         container = ClusteredServiceContainer.launch(serviceContext);
         extendImageLinger(container.context().aeron().context());
         return consensusModule.context();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
@@ -30,6 +31,7 @@ import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
@@ -232,6 +234,19 @@ class ClusterNodeTest {
         final Stop stop = awaitStop(0);
         assertEquals(Reason.SERVICE_FAILED, stop.reason());
         assertSame(thrown, stop.cause());
+    }
+
+    /** Closing the client has the effect of its timeout, after which Aeron alone would wait for 15 s. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aServiceThatLosesItsAeronClientStopsTheNodeWithoutADeadlock(final boolean sharesThread) {
+        mayShareThread = sharesThread;
+        members = members.subList(0, 1);
+        launchAll();
+
+        assertTimeout(Duration.ofSeconds(10), () -> services[0].aeron().close());
+
+        assertEquals(Reason.COMPONENT_LOST, awaitStop(0).reason());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.fencegate.cluster;
 
+import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.cluster.ConsensusModule;
@@ -28,7 +29,11 @@ final class CountingService implements HostedService, ClusteredService {
     boolean mayShareThread;
 
     private ClusterNode node;
-    private Cluster cluster;
+    private volatile Cluster cluster;
+
+    Aeron aeron() {
+        return cluster.aeron();
+    }
 
     @Override
     public ClusteredService service() {

@@ -11,7 +11,8 @@ public final class ClusterErrors {
 
     /**
      * Returns whether {@code ClusteredServiceAgent.joinActiveLog} has refused a log that starts after the service's
-     * position. See <a href="https://github.com/aeron-io/aeron/issues/1923">Aeron issue 1923</a>.
+     * position. See <a href="https://github.com/aeron-io/aeron/issues/1923">Aeron issue 1923</a>. One cause is a
+     * revoked catch-up replay, which <a href="https://github.com/aeron-io/aeron/pull/2260">pull request 2260</a> removes.
      */
     public static boolean isLogGap(final Throwable error) {
         return error instanceof ClusterException

@@ -18,8 +18,9 @@ import org.agrona.concurrent.AgentRunner;
  * Keeps a member from joining a leader whose term is below its own vote, as Raft requires. Aeron would join it, and a
  * majority could then hold entries that the next leader lacks and does not truncate.
  *
- * <p>{@code Election.onNewLeadershipTerm} accepts any term while it canvasses. No upstream issue is known;
- * <a href="https://github.com/aeron-io/aeron/pull/2147">Aeron pull request 2147</a> describes another way to lose
+ * <p>{@code Election.onNewLeadershipTerm} accepts any term while it canvasses.
+ * <a href="https://github.com/aeron-io/aeron/pull/2212">Aeron pull request 2212</a> fixes that;
+ * <a href="https://github.com/aeron-io/aeron/pull/2147">pull request 2147</a> describes another way to lose
  * commits.
  *
  * <p>It wraps the handler of the private {@code ConsensusAdapter}, and so runs on the consensus thread just before the
