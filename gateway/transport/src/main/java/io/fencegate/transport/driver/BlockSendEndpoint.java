@@ -208,6 +208,18 @@ public class BlockSendEndpoint extends LossTolerantSendEndpoint {
         pauseOffload();
     }
 
+    /**
+     * A name lookup can outlast the endpoint. Aeron would then write an error status to a counter that may have a new owner.
+     * Its commit 14724f5474 fixes that.
+     */
+    @Override
+    public void resolutionChange(final String endpoint, final InetSocketAddress address) {
+        if (sendDatagramChannel != null && !sendDatagramChannel.isOpen()) {
+            return;
+        }
+        super.resolutionChange(endpoint, address);
+    }
+
     private static Field findMtuLength() {
         try {
             final Field field = NetworkPublication.class.getDeclaredField("mtuLength");
