@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.testsupport.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -177,6 +178,8 @@ class CredentialsTest {
                 system,
                 "--set",
                 "gateway.credentials.file=" + file,
+                "--set=gateway.udp.requests=localhost:" + TestPorts.free(),
+                "--set=gateway.udp.answers=localhost:" + TestPorts.free(),
                 "--set",
                 "sequencer.credentials.file=" + file,
                 "--set",

@@ -79,8 +79,8 @@ class HolderLabelTest {
             assertTrue(up.line().startsWith("READY"), up.err());
             final String node =
                     LocalEndpoints.read(directory.resolve("system")).sequencer().substring("0=".length());
-            final String url = "--url=fencegate://root:secret-of-root@" + node;
-            final InProcess acquired = call("acquire", "orders", "--ttl=2m", url + "?label=nightly");
+            final String url = "--url=fencegate://root:secret-of-root@" + node + "?gateway=none";
+            final InProcess acquired = call("acquire", "orders", "--ttl=2m", url + "&label=nightly");
             assertEquals(0, acquired.exitCode(), acquired.err());
 
             assertContains("0  root          nightly", call("leases", url).out());

@@ -36,6 +36,7 @@ class InitTest {
     private final SpawnedServers servers = new SpawnedServers();
 
     private Path config;
+    private String sequencerOnly;
 
     @TempDir
     private Path root;
@@ -53,6 +54,7 @@ class InitTest {
                     root.resolve(name + ".login").toString());
             assertEquals(0, added.exitCode(), added.err());
         }
+        sequencerOnly = "fencegate://localhost:" + port + "?gateway=none";
         config = Files.write(
                 root.resolve("fencegate.properties"),
                 List.of(
@@ -157,7 +159,7 @@ class InitTest {
                 empty.get(0).err());
         assertFalse(Files.exists(root.resolve("m0/gateway/node0/journal")));
 
-        final String floor = assertPrints(0, "", "s", "acquire floor --json")
+        final String floor = assertPrints(0, "", "s", "acquire floor --json --url " + sequencerOnly)
                 .replaceFirst("(?s).*\"tokenText\":\"([^\"]+)\".*", "$1");
         CloseHelper.closeAll(empty);
         awaitReady(startMembers(" --floor " + floor));

@@ -1,6 +1,7 @@
 package io.fencegate.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,12 +138,59 @@ class LockTest {
     }
 
     @Test
-    void aProgramKeepsItsOwnConnectionString() throws Exception {
-        final String own = "fencegate+tls://another-cluster";
-        final String[] args = {"lock", "url", "--url=fencegate:local?dir=" + system, "--", "printenv", "FENCEGATE_URL"};
-        try (Spawned lock = Spawned.start(directory, Map.of("FENCEGATE_URL", own), args)) {
-            assertEquals(own, lock.line());
+    void aProgramIsGivenTheServersOfItsLockAndNoOthers() throws Exception {
+        final String url = "fencegate:local?dir=" + system;
+        final String script = "echo $FENCEGATE_URL ${FENCEGATE_CLIENT_GATEWAY_CHANNEL-unset}";
+        final Map<String, String> caller =
+                Map.of("FENCEGATE_URL", "fencegate+tls://another-cluster", "FENCEGATE_CLIENT_GATEWAY_CHANNEL", "");
+        try (Spawned lock = Spawned.start(directory, caller, "lock", "url", "--url=" + url, "--", "sh", "-c", script)) {
+            assertEquals(url + " unset", lock.line());
             assertEquals(0, lock.awaitExit(), lock.err());
+        }
+    }
+
+    @Test
+    void withoutAFenceThereIsNoTicketAndNoProgramAndTheLeaseIsReleased() throws Exception {
+        final Path ran = directory.resolve("ran");
+        try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            final String address = "localhost:" + silent.getLocalPort();
+            final String gateway = "--gateway=aeron:udp?endpoint=" + address + "|control=" + address;
+            final InProcess acquire = call("acquire", "unfenced", "--ttl=1h", "--timeout=2s", gateway);
+            final InProcess lock = InProcess.run(
+                    "lock",
+                    "unfenced",
+                    "--ttl=1h",
+                    "--timeout=2s",
+                    gateway,
+                    "--dir=" + system,
+                    "--",
+                    "/bin/touch",
+                    ran.toString());
+
+            for (final InProcess failed : List.of(acquire, lock)) {
+                assertEquals(3, failed.exitCode(), failed.err());
+                assertEquals("", failed.out());
+                assertTrue(failed.err().contains("earlier holders could not be fenced"), failed.err());
+            }
+        }
+        assertFalse(Files.exists(ran));
+        assertEquals(0, call("acquire", "unfenced", "--wait=0s").exitCode());
+    }
+
+    /** A paused {@code lock} renews nothing, like one that is cut off. */
+    @ParameterizedTest
+    @ValueSource(strings = {"STOP", "KILL"})
+    void theTreeHasEndedBeforeASuccessorGetsTheLeaseWhateverTheGrace(final String signal) throws Exception {
+        final String name = "cut-off-" + signal;
+        try (Spawned lock = lock(name, "6s", DAEMON + "sleep 1000", "--grace", "1h")) {
+            final long daemon = Long.parseLong(lock.line());
+            lock.signal(signal);
+            try {
+                assertEquals(0, call("acquire", name, "--wait=1m").exitCode());
+                assertTrue(ProcessHandle.of(daemon).isEmpty());
+            } finally {
+                lock.kill();
+            }
         }
     }
 
@@ -156,7 +206,7 @@ class LockTest {
                 env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" FENCEGATE_CACHE= LC_ALL=C version=mine a.b=c EMPTY= \\
                     "WORD=$word" "$word=1" JDK_JAVA_OPTIONS=-Da=b LONG="$(printf %0120000d 0)" "$@" \\
                     "./$word" /proc/self/environ /proc/self/cmdline "" @missing "$word.txt" 'a  b' -- --ttl 2>>err |
-                    tr '\\0' '\\n' | grep -av '^FENCEGATE_T' | LC_ALL=C sort
+                    tr '\\0' '\\n' | grep -av '^FENCEGATE_[TU]' | LC_ALL=C sort
             }
             run >alone
             run "$launcher" lock bytes --dir "$system" -- >locked
@@ -194,7 +244,7 @@ class LockTest {
 
     @Test
     void theLeaseIsRenewedWhileTheProgramRuns() throws Exception {
-        try (Spawned lock = lock("kept", "2s", "sleep 6.5; kill -9 $$")) {
+        try (Spawned lock = lock("kept", "3s", "sleep 6.5; kill -9 $$")) {
             assertEquals(128 + 9, lock.awaitExit(), lock.err());
         }
     }
@@ -309,14 +359,14 @@ class LockTest {
     @Test
     void aProgramWhoseLeaseIsRevokedIsEndedWithItsChildren() throws Exception {
         try (Spawned lock =
-                lock("revoked", "1s", "trap '' TERM; sleep 1000 & echo $!; wait; wait", "--grace", "300ms")) {
+                lock("revoked", "4s", "trap '' TERM; sleep 1000 & echo $!; wait; wait", "--grace", "300ms")) {
             final long child = Long.parseLong(lock.line());
             assertEquals(0, call("revoke", "revoked").exitCode());
 
             assertEquals(1, lock.awaitExit(), lock.err());
             assertTrue(lock.err().contains("LEASE_LOST: the lease ended while CMD was running"), lock.err());
             assertTrue(lock.err().contains("end=REVOKED"), lock.err());
-            assertTrue(lock.err().contains("SIGTERM and, after 300ms, SIGKILL"), lock.err());
+            assertTrue(lock.err().contains("SIGTERM and then SIGKILL"), lock.err());
             assertEnded(child);
         }
     }
@@ -369,7 +419,7 @@ class LockTest {
 
     private static void assertTreeEndsAfter(final String signal) throws Exception {
         final boolean isPause = signal.equals("STOP");
-        try (Spawned lock = lock(signal, isPause ? "2s" : "10m", DAEMON + "echo $$; sleep 1000", "--grace", "100ms")) {
+        try (Spawned lock = lock(signal, isPause ? "3s" : "10m", DAEMON + "echo $$; sleep 1000", "--grace", "100ms")) {
             final long daemon = Long.parseLong(lock.line());
             final long shell = Long.parseLong(lock.line());
             lock.signal(signal);
@@ -385,7 +435,7 @@ class LockTest {
 
     @Test
     void aProgramWhoseLeaseCannotBeConfirmedIsEnded() throws Exception {
-        try (Spawned lock = lock("unconfirmed", "1s", PATIENT)) {
+        try (Spawned lock = lock("unconfirmed", "4s", PATIENT)) {
             assertEquals("up", lock.line());
             up.signal("STOP");
             try {
@@ -395,7 +445,7 @@ class LockTest {
             }
             assertTrue(lock.err().contains("the lease may expire soon"), lock.err());
             assertTrue(lock.err().contains("CMD was terminated with SIGTERM\n"), lock.err());
-            assertTrue(lock.err().contains("could not be confirmed for a full time to live"), lock.err());
+            assertTrue(lock.err().contains("could not be renewed in time"), lock.err());
         }
     }
 

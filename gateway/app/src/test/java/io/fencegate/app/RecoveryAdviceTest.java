@@ -375,7 +375,9 @@ class RecoveryAdviceTest {
 
     /** Returns the ticket, whose lease is released. */
     private String acquireAndWrite(final String directory) {
-        final String ticket = run(0, directory, "acquire orders --ttl 1h").out().strip();
+        final String ticket = run(0, directory, "acquire orders --ttl 1h" + gatewayOption)
+                .out()
+                .strip();
         run(0, directory, "write orders --ticket " + ticket + gatewayOption);
         run(0, directory, "release " + ticket);
         return ticket;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplyAddressTest {
     private static final String SERVER = "10.77.0.1";
     private static final String CLIENT = "10.77.0.2";
-    private static final String URL = "--url=fencegate://" + SERVER;
+    private static final String URL = "--url=fencegate://" + SERVER + "?gateway=none";
 
     @TempDir
     Path directory;

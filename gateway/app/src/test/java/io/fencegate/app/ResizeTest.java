@@ -165,7 +165,8 @@ class ResizeTest {
     }
 
     private void write(final String client) {
-        final String ticket = run(0, "client", "acquire " + NAME + " --ttl 1h").strip();
+        final String ticket =
+                run(0, "client", "acquire " + NAME + " --ttl 1h" + client).strip();
         run(0, "client", "write " + NAME + " --ticket " + ticket + client);
     }
 

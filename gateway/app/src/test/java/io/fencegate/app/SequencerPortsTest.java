@@ -21,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Timeout(300)
 class SequencerPortsTest {
+    /** The firewall also closes the status ports, at which a client would look for a gateway. */
+    private static final String UDP_ONLY = "--url=fencegate://[::1]:9000,[::1]:9005,[::1]:9010?gateway=none";
+
     @TempDir
     private Path directory;
 
@@ -48,7 +51,7 @@ class SequencerPortsTest {
             startNodes(network, 0, 1, 2).forEach(Command::kill);
             // Node 2 misses a whole term, which only archive replication can supply.
             final List<Command> majority = startNodes(network, 0, 1);
-            start(network, "acquire", "orders", "--ttl", "1h").assertExit(0);
+            start(network, "acquire", "orders", "--ttl", "1h", UDP_ONLY).assertExit(0);
             majority.forEach(Command::kill);
             final Command first = startNodes(network, 0, 1, 2).get(0);
             first.kill();
@@ -67,7 +70,7 @@ class SequencerPortsTest {
             reseeded.await("has copied the log");
             reseeded.kill();
             startNodes(network, 0);
-            start(network, "acquire", "orders", "--wait", "0s").assertExit(1);
+            start(network, "acquire", "orders", "--wait", "0s", UDP_ONLY).assertExit(1);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.fencegate.app;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLog;
+import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogState;
 import io.fencegate.core.grant.Grant;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands against one running {@code up}, in a process of its own, as in two terminals. */
@@ -84,7 +87,7 @@ class SystemTest {
 
     @Test
     void aConnectionStringWithoutAGatewayIsNamedAsTheCause() {
-        final InProcess read = InProcess.run("read", "orders", "--url", "fencegate://localhost:1");
+        final InProcess read = InProcess.run("read", "orders", "--url", "fencegate://localhost:1?gateway=none");
         assertEquals(3, read.exitCode());
         assertTrue(read.err().contains("add gateway=HOST"), read.err());
     }
@@ -507,24 +510,33 @@ class SystemTest {
     }
 
     @Test
-    void aSequencerAloneRevokesAndSaysThatNobodyIsFenced() throws IOException {
-        final String ticket = acquired("unfenced", "--ttl", "10m");
-        final Properties endpoints = new Properties();
-        try (Reader reader = Files.newBufferedReader(system.resolve("endpoints.properties"))) {
-            endpoints.load(reader);
+    void aUrlWithoutAGatewayFencesInEveryCommandAndInJava() {
+        final String url =
+                "fencegate://" + LocalEndpoints.read(system).sequencer().substring("0=".length());
+        assertFences(name ->
+                assertEquals(0, InProcess.run("acquire", name, "--url", url).exitCode()));
+        assertFences(name -> assertEquals(
+                0, InProcess.run("lock", name, "--url", url, "--", "/bin/true").exitCode()));
+        try (FencegateConnection gate = FencegateConnection.connect(url)) {
+            assertFences(name -> gate.mutex(name).acquire().close());
         }
+        final String ticket = acquired("discovered", "--ttl", "10m");
+        assertEquals(0, InProcess.run("revoke", "discovered", "--url", url).exitCode());
+        assertStale("discovered", ticket);
+    }
 
-        final InProcess revoked = InProcess.run(
-                "revoke",
-                "unfenced",
-                "--dir",
-                directory.resolve("elsewhere").toString(),
-                "--sequencer",
-                endpoints.getProperty("client.sequencer.endpoints"));
+    private static void assertFences(final ThrowingConsumer<String> successor) {
+        final String name = "fenced-" + System.nanoTime();
+        final String ticket = acquired(name, "--ttl", "10m");
+        assertEquals(0, call("", "release", ticket).exitCode());
+        assertEquals(0, call("early\n", "write", name, "--ticket", ticket).exitCode());
+        assertDoesNotThrow(() -> successor.accept(name));
+        assertStale(name, ticket);
+    }
 
-        assertEquals(0, revoked.exitCode(), revoked.err());
-        assertTrue(revoked.err().contains("the old holder was not fenced"), revoked.err());
-        assertEquals(0, call("x\n", "write", "unfenced", "--ticket", ticket).exitCode(), "as the sentence says");
+    private static void assertStale(final String name, final String ticket) {
+        final InProcess late = call("late\n", "write", name, "--ticket", ticket);
+        assertTrue(late.exitCode() == 1 && late.err().contains("STALE_TOKEN"), late::toString);
     }
 
     @Test
@@ -580,7 +592,7 @@ class SystemTest {
                 now = watch.line();
             }
             assertTrue(number(now, "ACCEPTED") >= number(before, "ACCEPTED") + 2, now);
-            assertTrue(number(now, "journalPosition") >= number(before, "journalPosition") + 3, now);
+            assertTrue(number(now, "journalPosition") >= number(before, "journalPosition") + 2, now);
             assertTrue(number(now, "journalSynced") <= number(now, "journalPosition"), now);
             assertTrue(number(now, "turnLongestNs") > 0, now);
             assertTrue(number(now, "journalReserve") > 0, now);

@@ -20,7 +20,7 @@ public record Level4Sequencer(SequencerNode node, String url) implements AutoClo
                 SelfRepair.NONE,
                 listener);
         return new Level4Sequencer(
-                nodes.get(0), "fencegate://localhost:" + members.get(0).ingressPort());
+                nodes.get(0), "fencegate://localhost:" + members.get(0).ingressPort() + "?gateway=none");
     }
 
     @Override

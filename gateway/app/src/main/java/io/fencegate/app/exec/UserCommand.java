@@ -69,11 +69,18 @@ public final class UserCommand {
 
     /** Returns a copy with an environment variable added or replaced. The name must be ASCII. */
     public UserCommand with(final String name, final String value) {
-        final String prefix = name + "=";
-        final List<NativeString> changed = new ArrayList<>(environment);
-        changed.removeIf(entry -> entry.latin1().startsWith(prefix));
-        changed.add(NativeString.of(prefix + value));
+        final List<NativeString> changed = new ArrayList<>(without(name).environment);
+        changed.add(NativeString.of(name + "=" + value));
         return new UserCommand(arguments, changed);
+    }
+
+    /** Returns a copy without an environment variable. The name must be ASCII. */
+    public UserCommand without(final String name) {
+        return new UserCommand(
+                arguments,
+                environment.stream()
+                        .filter(entry -> !entry.latin1().startsWith(name + "="))
+                        .toList());
     }
 
     /**

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
         name = "acquire",
         description = {
             "Acquire a lease on a resource and print its ticket.",
-            "The lease lasts until it expires, is released or is revoked;"
+            "Earlier holders are fenced first; if that fails, the lease is released. The lease lasts until it expires, is released or is revoked;"
                     + " it is not renewed automatically. After two seconds of waiting, the position in the queue"
                     + " is printed on standard error."
         },
@@ -24,20 +24,25 @@ import picocli.CommandLine.Command;
             "  $ echo hello | fencegate write orders --ticket \"$T\"",
             "",
             "Exit codes: 0 granted; 1 refused, for example DENIED or WAIT_TIMED_OUT; 2 invalid usage;"
-                    + " 3 sequencer unreachable; 128+N interrupted by signal N."
+                    + " 3 sequencer or gateway unreachable; 128+N interrupted by signal N."
         })
 public final class AcquireCommand extends LeasingCommand {
     public AcquireCommand(final Terminal terminal) {
-        super(terminal, Target.SEQUENCER);
+        super(terminal);
     }
 
     @Override
     String nextStep() {
-        return "the lease was granted";
+        return "the ticket was printed";
     }
 
     @Override
-    int onGranted(final FencegateClient client, final Lease lease, final SignalForwarder signals) {
+    int onGranted(final FencegateClient client, final Lease granted, final SignalForwarder signals) {
+        final Lease lease = fence(client, granted);
+        if (signals.hasSignal()) {
+            release(client, lease);
+            return endedBySignal(signals);
+        }
         try {
             print(Formats.lease("GRANTED", lease), lease.ticket());
         } catch (final OutputClosedException closed) {

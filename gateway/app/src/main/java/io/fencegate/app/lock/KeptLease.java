@@ -20,7 +20,6 @@ final class KeptLease implements LeaseListener {
     private LeaseLoss loss;
     private long deadlineNs = System.nanoTime();
     private boolean isRenewed;
-    private boolean isUnconfirmed;
 
     /** Starts renewing the lease. */
     KeptLease(final FencegateClient client, final Lease lease, final Terminal terminal) {
@@ -36,7 +35,6 @@ final class KeptLease implements LeaseListener {
                 - nowNs;
         deadlineNs = nowNs + Math.min(ttlLeftNs, TimeUnit.MILLISECONDS.toNanos(lease.remainingMs()));
         isRenewed = true;
-        isUnconfirmed = false;
     }
 
     @Override
@@ -49,7 +47,7 @@ final class KeptLease implements LeaseListener {
 
     @Override
     public void onUnconfirmed(final Lease lease) {
-        isUnconfirmed = true;
+        // The program has been stopped before the deadline.
     }
 
     @Override
@@ -70,11 +68,6 @@ final class KeptLease implements LeaseListener {
     /** Returns whether the keeper has renewed the lease at least once, and it is still confirmed. */
     boolean isFresh() {
         return isRenewed && keeper.isConfirmed();
-    }
-
-    /** Returns whether a whole TTL has passed without a confirmation. */
-    boolean isUnconfirmed() {
-        return isUnconfirmed;
     }
 
     /** Returns the {@link System#nanoTime} until which the lease is confirmed. */

@@ -15,7 +15,6 @@ import io.fencegate.client.lease.Lease;
 import io.fencegate.client.lease.PendingLease;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.core.grant.LeaseVerdict;
-import java.lang.annotation.Target;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +44,8 @@ abstract class LeasingCommand extends ClientCommand {
     @Option(
             names = "--ttl",
             paramLabel = "TIME",
-            description = "Time to live, 50ms to 24h. Default: the connection string's ttl, else " + TTL_DEFAULT + ".")
+            description = "Time to live, up to 24h: at least 50ms for acquire, and 500ms for lock."
+                    + " Default: the connection string's ttl, else " + TTL_DEFAULT + ".")
     private String ttl;
 
     @Option(
@@ -58,15 +58,15 @@ abstract class LeasingCommand extends ClientCommand {
     private Duration timeToLive;
     private Duration waitTime;
 
-    LeasingCommand(final Terminal terminal, final Target target) {
-        super(terminal, target);
+    LeasingCommand(final Terminal terminal) {
+        super(terminal, Target.BOTH);
     }
 
     @Override
     protected void prepare() {
         requireName(name);
         ttl = ttl != null ? ttl : ttlOfUrl().orElse(TTL_DEFAULT);
-        timeToLive = Durations.read("--ttl", ttl, 50);
+        timeToLive = Durations.read("--ttl", ttl, ttlMinMs());
         waitTime = Durations.read("--wait", wait != null ? wait : skipsIfHeld() ? "0s" : WAIT_DEFAULT, 0);
     }
 
@@ -97,6 +97,29 @@ abstract class LeasingCommand extends ClientCommand {
         return onGranted(client, lease, signals);
     }
 
+    /**
+     * Fences earlier holders, unless the deployment has no gateway. If that fails, it releases the lease and throws.
+     *
+     * @return the lease to use, which may have replaced the given one
+     */
+    final Lease fence(final FencegateClient client, final Lease granted) {
+        if (!hasGateway()) {
+            return granted;
+        }
+        progress().update("waiting for the gateway to fence earlier holders: resource=" + name());
+        final FenceRaiser raiser = new FenceRaiser(client, granted, terminal());
+        try {
+            raiser.raise(timeoutNs());
+            return raiser.lease();
+        } catch (final FencegateException unfenced) {
+            terminal()
+                    .printNotice(
+                            "giving up the lease, because earlier holders could not be fenced: resource=" + name());
+            release(client, raiser.lease());
+            throw unfenced;
+        }
+    }
+
     final void release(final FencegateClient client, final Lease lease) {
         try {
             client.release(lease.grant());
@@ -112,6 +135,10 @@ abstract class LeasingCommand extends ClientCommand {
         terminal()
                 .printNotice(
                         "could not release the lease, so it is left to expire: ttl=" + ttl + " " + reason.getMessage());
+    }
+
+    long ttlMinMs() {
+        return 50;
     }
 
     /** Returns whether the command does nothing, and succeeds, if another client holds the lease. */

@@ -8,26 +8,21 @@ import io.fencegate.app.exec.UserCommand;
 import io.fencegate.app.output.JsonObject;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.Durations;
+import io.fencegate.assembly.config.EnvironmentSettings;
+import io.fencegate.assembly.config.Setting;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.client.FencePin;
-import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.client.error.FencedException;
+import io.fencegate.client.connection.ConnectionString;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.error.LeaseRefusedException;
-import io.fencegate.client.error.NotReachableException;
-import io.fencegate.client.error.RefusedException;
-import io.fencegate.client.gateway.SealRetry;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.lease.PendingRelease;
 import io.fencegate.client.semaphore.SemaphoreNames;
 import io.fencegate.client.session.lease.LeaseLoss;
-import io.fencegate.client.session.writer.WriterState;
-import io.fencegate.core.grant.Verdict;
-import java.lang.annotation.Target;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
@@ -40,13 +35,15 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "fencegate lock NAME [OPTIONS] -- CMD [ARGS...]",
         description = {
             "Run a program while holding a lease.",
-            "Acquires the lease, renews it while CMD runs, and releases it when CMD exits.",
+            "Acquires the lease, fences earlier holders, renews it while CMD runs, and releases it when CMD exits."
+                    + " If earlier holders cannot be fenced, CMD does not run.",
             "",
             "CMD inherits the standard streams but no other open files. It gets the caller's environment, plus"
-                    + " FENCEGATE_TOKEN and FENCEGATE_TICKET, which write uses by default. It does not get --url,"
-                    + " --config or --dir; to connect both, set FENCEGATE_URL. If the lease is lost, or cannot"
-                    + " be confirmed for a full time to live, CMD and its descendants get SIGTERM, then SIGKILL after"
-                    + " --grace.",
+                    + " FENCEGATE_TOKEN and FENCEGATE_TICKET, which write uses by default. If options such as"
+                    + " --url, --config or --dir select the servers, FENCEGATE_URL names the same ones.",
+            "",
+            "If the lease is lost, CMD and its descendants get SIGTERM, then SIGKILL after --grace. If it cannot be"
+                    + " renewed, they get both signals before it can expire.",
             "",
             "SIGTERM, SIGINT and SIGHUP are forwarded to CMD."
                     + " At a terminal, Ctrl-C reaches CMD directly and SIGINT is not forwarded;"
@@ -54,7 +51,7 @@ import picocli.CommandLine.Parameters;
             "",
             "When CMD exits, its remaining processes, daemons included, are terminated the same way"
                     + " before the lease is released. They are also terminated if this command is killed, or is"
-                    + " paused until the lease expires."
+                    + " paused for too long to renew the lease."
         },
         footer = {
             "",
@@ -63,16 +60,19 @@ import picocli.CommandLine.Parameters;
             "  ACCEPTED resource=orders token=3 (0/3) sequence=1 generation=1 position=7 offset=2",
             "",
             "Exit codes: CMD's own, or 128+N if signal N killed it; 126 CMD is not executable;"
-                    + " 127 CMD not found; 1 lease refused or lost, or wrong gateway; 2 invalid usage;"
-                    + " 3 sequencer unreachable, or lease not confirmed."
+                    + " 127 CMD not found; 1 lease refused or lost, or refused by the gateway; 2 invalid usage;"
+                    + " 3 sequencer or gateway unreachable, or lease not confirmed."
                     + " When 1, 2 or 3 comes from lock rather than CMD, a message is printed on standard error."
         })
 public final class LockCommand extends LeasingCommand {
-    /** With these, no write of CMD could ever succeed. */
-    private static final Set<Verdict> MISCONFIGURED = Set.of(Verdict.WRONG_PARTITION, Verdict.WRONG_ISSUER);
-
-    /** How long to wait for the gateway before starting CMD anyway. CMD may have nothing to write. */
-    private static final long GATEWAY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+    /** In the environment, these would outrank the connection string that CMD is given. */
+    private static final List<Setting<?>> SELECTING_SETTINGS = List.of(
+            Settings.CLIENT_SEQUENCER_ENDPOINTS,
+            Settings.CLIENT_GATEWAY_CHANNEL,
+            Settings.CLIENT_AERON_DIRECTORY,
+            Settings.CLIENT_CREDENTIALS_FILE,
+            Settings.CLUSTER_MEMBERS,
+            Settings.CLUSTER_SECRET_FILE);
 
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -84,7 +84,8 @@ public final class LockCommand extends LeasingCommand {
             paramLabel = "TIME",
             defaultValue = "5s",
             description =
-                    "Time between SIGTERM and SIGKILL for CMD and its descendants. Default:" + " ${DEFAULT-VALUE}.")
+                    "Time between SIGTERM and SIGKILL for CMD and its descendants. If the lease cannot be renewed,"
+                            + " it is cut to fit into the last quarter of --ttl. Default: ${DEFAULT-VALUE}.")
     private String grace;
 
     @Option(
@@ -114,28 +115,43 @@ public final class LockCommand extends LeasingCommand {
     private PermitWait permit;
 
     private MinimumHold minimum;
-    private Duration graceTime;
+    private StopTimes stopTimes;
     private UserCommand program;
 
     /** Null without a gateway. */
     private FencePin pin;
 
     public LockCommand(final Terminal terminal) {
-        super(terminal, Target.BOTH);
+        super(terminal);
     }
 
     @Override
     protected void prepare() {
         super.prepare();
-        graceTime = Durations.read("--grace", grace, 0);
+        stopTimes = StopTimes.of(timeToLive(), Durations.read("--grace", grace, 0));
         minimum = new MinimumHold(Durations.read("--hold-at-least", holdAtLeast, 0), terminal());
         program = UserCommand.of(command);
         program.check("no lease was acquired");
+        if (hasSequencer()) {
+            urlForProgram().ifPresent(this::passOn);
+        }
         if (!ProcessCalls.load()) {
             terminal()
                     .printNotice("orphaned processes will not be terminated when the lease ends:"
                             + " that needs 64-bit Linux and native code; " + NativeDirectory.REMEDY);
         }
+    }
+
+    private void passOn(final String url) {
+        for (final Setting<?> setting : SELECTING_SETTINGS) {
+            program = program.without(EnvironmentSettings.variable(setting.name()));
+        }
+        program = program.with(ConnectionString.VARIABLE, url);
+    }
+
+    @Override
+    long ttlMinMs() {
+        return StopTimes.TTL_MIN_MS;
     }
 
     @Override
@@ -181,7 +197,7 @@ public final class LockCommand extends LeasingCommand {
             return 0;
         }
         try (ProcessTree tree = new ProcessTree()) {
-            final KeptLease kept = keepOpened(client, lease, signals);
+            final KeptLease kept = keepFenced(client, lease);
             progress().close();
             if (hasGateway()) {
                 pin = new FencePin(client, kept.keeper().lease().grant());
@@ -192,103 +208,15 @@ public final class LockCommand extends LeasingCommand {
         }
     }
 
-    /**
-     * Starts renewing the lease, and opens the resource at the configured gateway. If a grant from an earlier
-     * incarnation of the sequencer fences it, the lease is healed before CMD gets the ticket.
-     */
-    private KeptLease keepOpened(final FencegateClient client, final Lease lease, final SignalForwarder signals) {
-        KeptLease kept = new KeptLease(client, lease, terminal());
-        if (!hasGateway()) {
+    /** Renews the lease while earlier holders are fenced, because the gateway may take longer than the TTL. */
+    private KeptLease keepFenced(final FencegateClient client, final Lease granted) {
+        final KeptLease kept = new KeptLease(client, granted, terminal());
+        final Lease fenced = fence(client, granted);
+        if (fenced.equals(granted)) {
             return kept;
         }
-        FencegateException unopened = tryOpen(client, kept, signals);
-        if (unopened instanceof FencedException fenced && fenced.fenceToken() != 0) {
-            kept.keeper().close();
-            final Lease healed = healed(client, lease, fenced);
-            kept = new KeptLease(client, healed, terminal());
-            unopened = healed.equals(lease) ? null : tryOpen(client, kept, signals);
-        }
-        final SealRetry retry = new SealRetry(timeoutNs());
-        while (retry.shouldRetry(unopened, System.nanoTime()) && !kept.isLost() && !signals.hasSignal()) {
-            kept = resealed(client, kept);
-            unopened = tryOpen(client, kept, signals);
-        }
-        if (unopened instanceof RefusedException refused && MISCONFIGURED.contains(refused.verdict())) {
-            kept.keeper().close();
-            client.offerRelease(kept.keeper().lease().grant());
-            throw refused;
-        }
-        if (unopened != null) {
-            terminal()
-                    .printNotice("could not open the resource at the gateway before starting CMD: "
-                            + unopened.getMessage().replaceFirst("\\.$", "")
-                            + ". CMD starts anyway; its first write raises the fence.");
-        }
-        return kept;
-    }
-
-    /** A new keeper renews at once, and so gets a new seal during the pause. */
-    private KeptLease resealed(final FencegateClient client, final KeptLease refused) {
-        KeptLease kept = refused;
-        if (refused.isFresh()) {
-            refused.keeper().close();
-            kept = new KeptLease(client, refused.keeper().lease(), terminal());
-        }
-        final long startNs = System.nanoTime();
-        while (System.nanoTime() - startNs < SealRetry.PAUSE_NS) {
-            if (client.poll() == 0) {
-                LockSupport.parkNanos(IDLE_NS);
-            }
-        }
-        return kept;
-    }
-
-    private FencegateException tryOpen(
-            final FencegateClient client, final KeptLease kept, final SignalForwarder signals) {
-        final long startNs = System.nanoTime();
-        final long waitNs = Math.min(timeoutNs(), GATEWAY_TIMEOUT_NS);
-        final FencedWriter writer = client.openAsync(kept.keeper().lease().grant());
-        while (writer.state() == WriterState.OPENING && !kept.isLost() && !signals.hasSignal()) {
-            if (System.nanoTime() - startNs > waitNs) {
-                writer.close();
-                return new NotReachableException("unreachable=gateway resource=" + name(), null);
-            }
-            if (client.poll() == 0) {
-                LockSupport.parkNanos(IDLE_NS);
-            }
-        }
-        final FencegateException refusal = writer.stopCause();
-        // An open writer would take the resource back from CMD after a reconnect.
-        // A closed one's fence could be reclaimed before it is pinned.
-        writer.abandon();
-        return refusal;
-    }
-
-    private Lease healed(final FencegateClient client, final Lease lease, final FencedException fenced) {
-        try {
-            final Lease healed = client.healer().heal(lease.grant(), fenced);
-            terminal()
-                    .printNotice(refusalCause(fenced) + "; the lease was released and acquired again: resource="
-                            + name() + " token=" + Formats.token(healed.token()));
-            return healed;
-        } catch (final LeaseLostException lost) {
-            throw lost;
-        } catch (final LeaseRefusedException unproven) {
-            terminal()
-                    .printNotice(
-                            refusalCause(fenced) + ", and the lease could not be acquired again: " + fenced.details()
-                                    + "; reason: " + unproven.details()
-                                    + "; writes will be refused: have an operator run fencegate raise-floor "
-                                    + fenced.fenceToken() + ", then run this command again");
-            return lease;
-        }
-    }
-
-    private static String refusalCause(final FencedException fenced) {
-        return fenced.fenceClientId() == 0
-                ? "the lease's token is below the gateway's token floor, which was set by a restore,"
-                        + " with --floor or after power loss, or not above its reclaimed fences"
-                : "the gateway has already seen this token or a higher one, as happens after a sequencer rebuild";
+        kept.keeper().close();
+        return new KeptLease(client, fenced, terminal());
     }
 
     /**
@@ -329,8 +257,7 @@ public final class LockCommand extends LeasingCommand {
                 slotted.with(TICKET_VARIABLE, lease.ticket()).with("FENCEGATE_TOKEN", Long.toString(lease.token()));
         final SupervisedProcess process;
         try {
-            process =
-                    signals.start(() -> SupervisedProcess.start(tree, leased, graceTime.toNanos(), kept.deadlineNs()));
+            process = signals.start(() -> SupervisedProcess.start(tree, leased, stopTimes, kept.deadlineNs()));
         } catch (final CommandException unstarted) {
             release(client, kept);
             throw unstarted;
@@ -369,7 +296,7 @@ public final class LockCommand extends LeasingCommand {
     /** Returns whether CMD ended while the lease was confirmed. */
     private boolean renewUntilExit(
             final FencegateClient client, final KeptLease kept, final SupervisedProcess process) {
-        while (!kept.isLost() && !kept.isUnconfirmed()) {
+        while (!kept.isLost()) {
             while (client.poll() > 0) {
                 Thread.onSpinWait();
             }
@@ -379,6 +306,9 @@ public final class LockCommand extends LeasingCommand {
             process.allowUntil(kept.deadlineNs());
             if (process.await()) {
                 return !process.hasExpired();
+            }
+            if (process.isOverdue()) {
+                return false;
             }
         }
         return false;
@@ -393,7 +323,7 @@ public final class LockCommand extends LeasingCommand {
         } else if (outcome != ProcessTree.Outcome.EMPTY) {
             terminal()
                     .printNotice(what + " was terminated with SIGTERM"
-                            + (outcome == ProcessTree.Outcome.KILLED ? " and, after " + grace + ", SIGKILL" : ""));
+                            + (outcome == ProcessTree.Outcome.KILLED ? " and then SIGKILL" : ""));
         }
     }
 
@@ -438,8 +368,7 @@ public final class LockCommand extends LeasingCommand {
     private CommandException unconfirmed() {
         return new CommandException(
                 ExitCode.NOT_REACHABLE,
-                "the lease could not be confirmed for a full time to live, so another client may"
-                        + " hold it: resource=" + name() + " ttl=" + ttl()
+                "CMD was stopped, because the lease could not be renewed in time: resource=" + name() + " ttl=" + ttl()
                         + "; check that the sequencer is reachable, and still accepts the login",
                 new JsonObject().put("verdict", "UNCONFIRMED").put("resource", name()));
     }

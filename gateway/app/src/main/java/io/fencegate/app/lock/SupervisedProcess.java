@@ -21,31 +21,30 @@ final class SupervisedProcess {
     private final ProcessTree tree;
     private final SupervisorState state;
     private final Process supervisor;
-    private final long graceNs;
+    private final StopTimes times;
 
     private SupervisedProcess(
-            final ProcessTree tree, final SupervisorState state, final Process supervisor, final long graceNs) {
+            final ProcessTree tree, final SupervisorState state, final Process supervisor, final StopTimes times) {
         this.tree = tree;
         this.state = state;
         this.supervisor = supervisor;
-        this.graceNs = graceNs;
+        this.times = times;
     }
 
     /**
      * Starts the supervisor, which starts the program.
      *
      * @param tree an empty tree, which the new processes join
-     * @param graceNs the time between SIGTERM and SIGKILL
      * @param deadlineNs as for {@link #allowUntil}
      * @throws CommandException COMMAND_NOT_EXECUTABLE if the supervisor cannot be started
      */
     static SupervisedProcess start(
-            final ProcessTree tree, final UserCommand command, final long graceNs, final long deadlineNs) {
+            final ProcessTree tree, final UserCommand command, final StopTimes times, final long deadlineNs) {
         SupervisorState state = null;
         try {
             state = SupervisorState.create(command.encode());
-            state.set(Slot.DEADLINE_NS, deadlineNs);
-            return new SupervisedProcess(tree, state, tree.start(Supervisor.builder(state, graceNs)::start), graceNs);
+            state.set(Slot.DEADLINE_NS, deadlineNs - times.marginNs());
+            return new SupervisedProcess(tree, state, tree.start(Supervisor.builder(state, times)::start), times);
         } catch (final IOException refused) {
             if (state != null) {
                 state.unlink();
@@ -56,14 +55,19 @@ final class SupervisedProcess {
         }
     }
 
-    /** Sets the {@link System#nanoTime} at which the program is terminated, even if this process is paused. */
+    /** Sets the {@link System#nanoTime} by which the program must have ended, even if this process is paused. */
     void allowUntil(final long deadlineNs) {
-        state.set(Slot.DEADLINE_NS, deadlineNs);
+        state.set(Slot.DEADLINE_NS, deadlineNs - times.marginNs());
     }
 
-    /** Returns whether the program was terminated because its deadline passed. */
+    /** Returns whether the program was terminated because its deadline was near. */
     boolean hasExpired() {
         return state.get(Slot.EXPIRED) != 0;
+    }
+
+    /** Returns whether the time for SIGKILL has come. */
+    boolean isOverdue() {
+        return System.nanoTime() - state.get(Slot.DEADLINE_NS) > 0;
     }
 
     /** Waits briefly, and returns whether the supervisor has exited. */
@@ -85,14 +89,15 @@ final class SupervisedProcess {
     ProcessTree.Outcome stop() {
         final long stoppedNs = System.nanoTime();
         state.set(Slot.STOP, 1);
-        await(graceNs + 2 * ProcessTree.KILL_TIMEOUT_NS);
+        // The lease is not renewed meanwhile, so neither a paused supervisor nor the grace period may outlast it.
+        final long leftNs = state.get(Slot.DEADLINE_NS) - stoppedNs;
+        await(Math.min(times.graceNs() + 2 * ProcessTree.KILL_TIMEOUT_NS, leftNs + times.marginNs() / 2));
         state.unlink();
         final int reported = (int) state.get(Slot.OUTCOME);
         if (reported != 0) {
             return ProcessTree.Outcome.values()[reported - 1];
         }
-        // The lease is not renewed meanwhile, so the grace period must not outlast it.
-        final long allowedNs = Math.min(graceNs, state.get(Slot.DEADLINE_NS) - stoppedNs);
+        final long allowedNs = Math.min(times.graceNs(), leftNs);
         return tree.terminate(() -> System.nanoTime() - stoppedNs >= allowedNs);
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The process between {@code lock} and CMD. It terminates CMD's process tree when CMD exits, when {@code lock} requests
- * it or dies, and when the lease expires because {@code lock} is paused. It exits with CMD's exit code.
+ * it or dies, and before a lease that is not renewed can expire. It exits with CMD's exit code.
  *
  * <p>Runs on the main thread of its own JVM.
  */
@@ -27,16 +27,18 @@ final class Supervisor {
     private final SupervisorState state;
     private final long parentPid;
     private final long graceNs;
+    private final long leadNs;
     private volatile boolean isStarted;
 
-    private Supervisor(final SupervisorState state, final long parentPid, final long graceNs) {
+    private Supervisor(final SupervisorState state, final long parentPid, final long graceNs, final long leadNs) {
         this.state = state;
         this.parentPid = parentPid;
         this.graceNs = graceNs;
+        this.leadNs = leadNs;
     }
 
     /** Returns a builder for a supervisor process, as the caller's child, that runs the command stored in the state. */
-    static ProcessBuilder builder(final SupervisorState state, final long graceNs) {
+    static ProcessBuilder builder(final SupervisorState state, final StopTimes times) {
         final List<String> line = new ArrayList<>();
         line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         line.addAll(List.of(
@@ -57,7 +59,10 @@ final class Supervisor {
         }
         line.addAll(List.of("-cp", System.getProperty("java.class.path"), Supervisor.class.getName()));
         line.addAll(List.of(
-                state.file().toString(), Long.toString(ProcessHandle.current().pid()), Long.toString(graceNs)));
+                state.file().toString(),
+                Long.toString(ProcessHandle.current().pid()),
+                Long.toString(times.graceNs()),
+                Long.toString(times.leadNs())));
         final ProcessBuilder builder = new ProcessBuilder(line).inheritIO();
         JVM_VARIABLES.forEach(builder.environment()::remove);
         return builder;
@@ -66,14 +71,15 @@ final class Supervisor {
     /**
      * Runs CMD.
      *
-     * @param args state file, id of the parent, grace period in nanoseconds
+     * @param args state file, id of the parent, grace period and {@link StopTimes#leadNs} in nanoseconds
      * @throws InterruptedException never: nothing interrupts the main thread
      */
     public static void main(final String[] args) throws InterruptedException {
         try {
             final SupervisorState state = new SupervisorState(Path.of(args[0]));
             state.unlink();
-            final Supervisor supervisor = new Supervisor(state, Long.parseLong(args[1]), Long.parseLong(args[2]));
+            final Supervisor supervisor =
+                    new Supervisor(state, Long.parseLong(args[1]), Long.parseLong(args[2]), Long.parseLong(args[3]));
             System.exit(supervisor.run(UserCommand.decode(state.command())));
         } catch (final IOException refused) {
             System.err.println("fencegate: CMD cannot be run: " + refused.getMessage());
@@ -104,7 +110,7 @@ final class Supervisor {
         }
         final long stoppedNs = System.nanoTime();
         final ProcessTree.Outcome outcome =
-                tree.terminate(() -> System.nanoTime() - stoppedNs >= graceNs || isOrphaned() && isExpired());
+                tree.terminate(() -> System.nanoTime() - stoppedNs >= graceNs || leftNs() <= 0);
         state.set(Slot.OUTCOME, outcome.ordinal() + 1);
         return outcome == ProcessTree.Outcome.SURVIVED && process.isAlive()
                 ? ExitCode.REFUSED.code()
@@ -112,15 +118,15 @@ final class Supervisor {
     }
 
     private boolean mustStop() {
-        if (isExpired()) {
+        if (leftNs() <= leadNs) {
             state.set(Slot.EXPIRED, 1);
             return true;
         }
         return state.get(Slot.STOP) != 0 || isOrphaned();
     }
 
-    private boolean isExpired() {
-        return System.nanoTime() - state.get(Slot.DEADLINE_NS) > 0;
+    private long leftNs() {
+        return state.get(Slot.DEADLINE_NS) - System.nanoTime();
     }
 
     private boolean isOrphaned() {

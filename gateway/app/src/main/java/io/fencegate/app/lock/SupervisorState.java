@@ -20,13 +20,13 @@ import java.nio.file.StandardOpenOption;
 final class SupervisorState {
     /** The shared 64-bit values, each initially 0. */
     enum Slot {
-        /** Until when the lease is confirmed, on the monotonic clock that both processes read. */
+        /** When the tree gets SIGKILL unless the lease is renewed, on the monotonic clock that both processes read. */
         DEADLINE_NS,
         /** Set when {@code lock} wants the tree terminated. */
         STOP,
         /** Signals to forward to CMD, one bit per signal number. */
         SIGNALS,
-        /** Set when the supervisor saw the deadline pass. */
+        /** Set when the supervisor has stopped CMD because the deadline was near. */
         EXPIRED,
         /** One more than the ordinal of the {@link ProcessTree.Ending}, once the supervisor is done. */
         OUTCOME

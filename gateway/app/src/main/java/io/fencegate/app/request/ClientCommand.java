@@ -57,7 +57,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         SEQUENCER,
         /** The gateway. The sequencer is optional, and is used to heal or acquire a lease. */
         GATEWAY,
-        /** The sequencer, and then the gateway if one is configured. */
+        /** The sequencer, and then the gateway unless the deployment has none. */
         BOTH
     }
 
@@ -83,7 +83,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
 
     @Override
-    public final Integer call() {
+    public Integer call() {
         defaultDirectory().ifPresent(options::defaultDirectory);
         configuration = options.read(terminal);
         if (target != Target.GATEWAY
@@ -115,7 +115,12 @@ public abstract class ClientCommand implements Callable<Integer> {
      * @throws CommandException if the client fails
      */
     protected final <T> T withClient(final Configuration settings, final Function<FencegateClient, T> action) {
-        configuration = target == Target.SEQUENCER ? settings : options.withGateways(settings);
+        configuration = settings;
+        if (target != Target.SEQUENCER && options.discoversGateways(settings)) {
+            // An unusable login file is reported without waiting for a server.
+            login();
+            configuration = options.withGateways(settings);
+        }
         final Optional<ProxyAddresses> proxies = options.proxies(configuration);
         final Optional<Path> aeronDirectory = configuration.get(Settings.CLIENT_AERON_DIRECTORY);
         if (proxies.isEmpty()) {
@@ -160,6 +165,11 @@ public abstract class ClientCommand implements Callable<Integer> {
     /** Returns the TTL in the connection string. */
     protected final Optional<String> ttlOfUrl() {
         return options.ttl();
+    }
+
+    /** Returns the connection string for a program that the command starts, if that needs another than it inherits. */
+    protected final Optional<String> urlForProgram() {
+        return options.urlForProgram(configuration, terminal);
     }
 
     /** Validates the command's own arguments before it connects. */
@@ -261,10 +271,9 @@ public abstract class ClientCommand implements Callable<Integer> {
                 .orElseGet(() -> new SealKeyFile(DataDirectory.sealKey(options.directory(terminal))));
     }
 
-    /** Returns whether a gateway is configured. */
+    /** Returns whether there is a gateway. One that is discovered counts once the command has connected. */
     protected final boolean hasGateway() {
         return !configuration.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty()
-                || options.discoversGateways(configuration)
                 || options.proxies(configuration).isPresent();
     }
 
@@ -309,7 +318,7 @@ public abstract class ClientCommand implements Callable<Integer> {
             terminal.printNotice(
                     "check the login file first. client.signature.required=true: if the credentials are right, the server did not sign the"
                             + " login; it may be an older release, have no credentials file, or be an impostor."
-                            + " gateway=auto requires a signature unless the URL has signature=optional");
+                            + " Discovered gateways require a signature unless the URL has signature=optional");
         }
     }
 
@@ -343,7 +352,8 @@ public abstract class ClientCommand implements Callable<Integer> {
         if (login == null) {
             login = options.readLogin(configuration);
         }
-        return login;
+        // Discovering the gateways may have turned this setting on.
+        return configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED) ? login.requiringServerSignature() : login;
     }
 
     private void requireEndpoints() {
@@ -364,7 +374,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         if (!known && options.hasRemoteUrl()) {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,
-                    "the connection string names no gateway; add gateway=HOST or gateway=auto to it");
+                    "this command needs a gateway, and none was found; add gateway=HOST to the connection string");
         }
         if (!known) {
             final Optional<String> denial =

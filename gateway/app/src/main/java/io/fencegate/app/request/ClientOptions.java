@@ -7,6 +7,7 @@ import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.ClientSettings;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Hosts;
 import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.Source;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -34,6 +36,12 @@ import picocli.CommandLine.Spec;
 /** The options of every client command: the servers' addresses, the login and the timeout. */
 public final class ClientOptions {
     private static final long DISCOVERY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final String DISCOVERY = "gateway=auto";
+
+    private static final List<String> SELECTING_OPTIONS =
+            List.of("--url", "--dir", "--config", "--sequencer", "--gateway", "--aeron-dir", "--credentials");
+    private static final Pattern SELECTING_SETTING =
+            Pattern.compile("^(client\\.(sequencer|gateway|aeron|credentials)\\.|cluster\\.|sequencer\\.members)");
 
     @Mixin
     private ConfigurationOptions configuration;
@@ -44,7 +52,7 @@ public final class ClientOptions {
     @Option(
             names = "--url",
             paramLabel = "URL",
-            description = "Connection string, such as fencegate://a,b,c?gateway=auto or fencegate+tls://proxy."
+            description = "Connection string, such as fencegate://a,b,c or fencegate+tls://proxy."
                     + " Default: $FENCEGATE_URL, else the local 'fencegate up'.")
     private String urlText;
 
@@ -89,7 +97,8 @@ public final class ClientOptions {
     /** Reads and validates the configuration. */
     public Configuration read(final Terminal terminal) {
         url = parseUrl(terminal);
-        return withSignatureDefault(readSources(terminal));
+        final Configuration settings = readSources(terminal);
+        return url.hasGatewayParameter() ? withSignatureDefault(settings) : settings;
     }
 
     /** The default of {@link ConnectionString#isSignatureRequired()} also applies to a login from a flag or setting. */
@@ -99,7 +108,7 @@ public final class ClientOptions {
         final boolean isChosen =
                 url.hasSignatureParameter() || !ClusterSettings.isUnset(settings, Settings.CLIENT_SIGNATURE_REQUIRED);
         return hasLogin && !isChosen && discoversGateways(settings)
-                ? settings.with(Map.of(Settings.CLIENT_SIGNATURE_REQUIRED, "true"), "gateway=auto")
+                ? settings.with(Map.of(Settings.CLIENT_SIGNATURE_REQUIRED, "true"), DISCOVERY)
                 : settings;
     }
 
@@ -143,16 +152,19 @@ public final class ClientOptions {
         return url.proxies().filter(given -> hasUrlFlag() || !isNamed);
     }
 
-    /** Returns whether the gateways are to be discovered: the URL says so, and nothing of a higher rank names them. */
+    /** Returns whether the gateways are to be discovered: nothing names them, or {@code gateway=auto} outranks it. */
     public boolean discoversGateways(final Configuration settings) {
-        final boolean isNamed = gateway != null
-                || !hasUrlFlag()
-                        && !settings.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty();
-        return url.isGatewayDiscovered() && !isNamed;
+        final boolean isNamed = !settings.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty();
+        if (!url.hasGatewayParameter()) {
+            return !isNamed
+                    && !settings.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty()
+                    && proxies(settings).isEmpty();
+        }
+        return url.isGatewayDiscovered() && gateway == null && (hasUrlFlag() || !isNamed);
     }
 
     /**
-     * Returns the configuration with the gateways of {@code gateway=auto}. It asks again until the timeout.
+     * Returns the configuration with the discovered gateways, if the deployment has any. It asks again until the timeout.
      *
      * @throws CommandException NOT_REACHABLE if no host names them
      */
@@ -161,12 +173,16 @@ public final class ClientOptions {
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.get(Settings.CLIENT_TIMEOUT));
         while (discoversGateways(settings)) {
             try {
-                final String channel = GatewayDiscovery.channelOf(
-                        settings.get(Settings.CLIENT_SEQUENCER_ENDPOINTS),
-                        Duration.ofNanos(deadlineNs - System.nanoTime()));
-                return settings.with(Map.of(Settings.CLIENT_GATEWAY_CHANNEL, channel), "gateway=auto");
+                return GatewayDiscovery.find(
+                                settings.get(Settings.CLIENT_SEQUENCER_ENDPOINTS),
+                                Duration.ofNanos(deadlineNs - System.nanoTime()),
+                                url.hasGatewayParameter())
+                        .map(channel -> withSignatureDefault(settings)
+                                .with(Map.of(Settings.CLIENT_GATEWAY_CHANNEL, channel), DISCOVERY))
+                        .orElse(settings);
             } catch (final NotReachableException silent) {
                 if (deadlineNs - System.nanoTime() < 2 * DISCOVERY_PAUSE_NS) {
+                    Hosts.check(settings);
                     throw new CommandException(ExitCode.NOT_REACHABLE, silent.getMessage());
                 }
                 LockSupport.parkNanos(DISCOVERY_PAUSE_NS);
@@ -230,6 +246,34 @@ public final class ClientOptions {
                         .isBlank();
     }
 
+    /**
+     * Returns a connection string with which another process reaches the same servers under the same login. It is empty
+     * if no option selects them, because that process then finds them as this one has.
+     */
+    Optional<String> urlForProgram(final Configuration settings, final Terminal terminal) {
+        final boolean isSelected = SELECTING_OPTIONS.stream().anyMatch(this::isGiven)
+                || command.findOption("--set").originalStringValues().stream()
+                        .anyMatch(SELECTING_SETTING.asPredicate());
+        if (!isSelected) {
+            return Optional.empty();
+        }
+        final UrlBuilder built = new UrlBuilder(
+                hasUrlFlag()
+                        ? urlText
+                        : hasDirectoryFlag() ? "" : terminal.environment().getOrDefault(ConnectionString.VARIABLE, ""));
+        if (proxies(settings).isEmpty()) {
+            final Path directory = directory(terminal);
+            built.setServers(settings, url.isLocal() ? directory : null, discoversGateways(settings));
+        }
+        if (login(settings).isEmpty()) {
+            built.setCredentials(settings.get(Settings.CLIENT_CREDENTIALS_FILE));
+        }
+        if (settings.get(Settings.CLIENT_SIGNATURE_REQUIRED)) {
+            built.requireSignature();
+        }
+        return Optional.of(built.build());
+    }
+
     /** Returns the TTL in the connection string. */
     Optional<String> ttl() {
         return url.ttl().map(ttl -> ttl.toMillis() + "ms");
@@ -254,13 +298,19 @@ public final class ClientOptions {
     }
 
     private boolean hasDirectoryFlag() {
-        return command.findOption("--dir").getValue() != null;
+        return isGiven("--dir");
+    }
+
+    private boolean isGiven(final String option) {
+        return command.findOption(option).getValue() != null;
     }
 
     private Map<String, String> urlSettings() {
         final Map<String, String> values = new LinkedHashMap<>();
         url.sequencerEndpoints().ifPresent(nodes -> put(values, Settings.CLIENT_SEQUENCER_ENDPOINTS, nodes));
-        url.gatewayChannel().ifPresent(channel -> put(values, Settings.CLIENT_GATEWAY_CHANNEL, channel));
+        if (url.hasGatewayParameter() && !url.isGatewayDiscovered()) {
+            put(values, Settings.CLIENT_GATEWAY_CHANNEL, url.gatewayChannel().orElse(""));
+        }
         url.replyChannel().ifPresent(channel -> put(values, Settings.CLIENT_SEQUENCER_EGRESS, channel));
         url.aeronDirectory().ifPresent(path -> put(values, Settings.CLIENT_AERON_DIRECTORY, path.toString()));
         url.credentialsFile().ifPresent(path -> put(values, Settings.CLIENT_CREDENTIALS_FILE, path.toString()));

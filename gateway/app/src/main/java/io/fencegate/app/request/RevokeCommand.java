@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "  REVOKED resource=orders token=1 (0/1) clientId=60259f1227e82f3a label=web1:4711",
             "  FENCED resource=orders by token=2 (0/2): older tokens are now refused",
             "",
-            "Exit codes: 0 revoked, and fenced if a gateway is configured;"
+            "Exit codes: 0 revoked, and fenced unless the deployment has no gateway;"
                     + " 1 refused (for example, the lease is not held); 2 invalid usage;"
                     + " 3 sequencer unreachable, or lease revoked but gateway unreachable."
         })
@@ -70,9 +70,6 @@ public final class RevokeCommand extends ClientCommand {
                     revoked + System.lineSeparator() + "FENCED resource=" + name + " by token="
                             + Formats.token(fencedBy) + ": older tokens are now refused");
         } else {
-            terminal()
-                    .printNotice("the old holder was not fenced, because client.gateway.channel is not set:"
-                            + " it can write until a newer grant is opened" + fencingAdvice(revocation));
             print(json.put("fenced", false), revoked);
         }
         return ExitCode.DONE.code();

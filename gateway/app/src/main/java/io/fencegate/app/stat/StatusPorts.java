@@ -14,6 +14,7 @@ import io.fencegate.client.connection.address.GatewayAddress;
 import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusReport;
+import io.fencegate.core.grant.SealKey;
 import io.fencegate.storage.line.LineState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ public final class StatusPorts implements AutoCloseable {
             "grantsWithheldMs",
             "featureLevel",
             "leases",
+            "journals",
             "fences",
             "fencesMax",
             "nameBytes",
@@ -70,6 +72,7 @@ public final class StatusPorts implements AutoCloseable {
     private final List<StatusPort> ports = new ArrayList<>();
     private volatile String sequencer;
     private volatile String gateway = "";
+    private volatile boolean runsAllRoles;
     private byte[] report;
     private long reportedNs;
 
@@ -102,6 +105,7 @@ public final class StatusPorts implements AutoCloseable {
     public void onStarted(final ServerEndpoints endpoints) {
         final String nodes = endpoints.values().get(Settings.CLIENT_SEQUENCER_ENDPOINTS.name());
         final String channel = endpoints.values().get(Settings.CLIENT_GATEWAY_CHANNEL.name());
+        runsAllRoles = nodes != null && channel != null;
         if (ports.isEmpty() && (nodes != null || channel != null)) {
             unlessUnusable(() -> listenForAll(nodes, channel));
         }
@@ -185,7 +189,8 @@ public final class StatusPorts implements AutoCloseable {
                     .ifPresent(text -> process.put("principals", Long.toString(ClusterSecret.PRINCIPAL.count(text))));
             Settings.heldFeatureLevel(configuration)
                     .ifPresent(level -> process.put("featureLevelHeld", level.toString()));
-            keyFile().ifPresent(file -> process.put("keys", fingerprintsIn(file)));
+            keyFile().ifPresent(file -> process.put("keys", fingerprintsOf(file::all)));
+            acceptedKeyFile().ifPresent(file -> process.put("acceptedKeys", fingerprintsOf(file::live)));
             report = new StatusReport(process, servers()).format().getBytes(StandardCharsets.US_ASCII);
             reportedNs = System.nanoTime();
         }
@@ -202,10 +207,15 @@ public final class StatusPorts implements AutoCloseable {
         return configuredKeys.or(() -> Optional.of(own).filter(SealKeyFile::exists));
     }
 
+    /** Only {@code up}, which runs both roles, uses the data directory's key file without being told to. */
+    private Optional<SealKeyFile> acceptedKeyFile() {
+        return runsAllRoles ? keyFile() : configuredKeys;
+    }
+
     /** A server could not load a new key from an unusable file either. */
-    private static String fingerprintsIn(final SealKeyFile file) {
+    private static String fingerprintsOf(final Supplier<List<SealKey>> keys) {
         try {
-            return file.all().stream()
+            return keys.get().stream()
                     .map(key -> Formats.fingerprint(key.fingerprint()))
                     .collect(Collectors.joining(","));
         } catch (final AssemblyException unusable) {
@@ -238,6 +248,9 @@ public final class StatusPorts implements AutoCloseable {
         fields.put("role", server.role());
         fields.put("state", ServerHealth.of(server).state());
         Optional.ofNullable(server.lines(true).get("limits leases")).ifPresent(limit -> fields.put("leasesMax", limit));
+        if (server.role().equals("sequencer")) {
+            Optional.ofNullable(server.lines(true).get("keys")).ifPresent(keys -> fields.put("liveKeys", keys));
+        }
         final Matcher name = NAME.matcher(server.name());
         if (name.matches()) {
             fields.put("node", name.group(2) == null ? "0" : name.group(2));

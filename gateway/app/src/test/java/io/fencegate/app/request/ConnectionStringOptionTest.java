@@ -126,6 +126,46 @@ class ConnectionStringOptionTest {
                 "", "--url=" + WITH_LOGIN + "?gateway=auto", "--set=client.signature.required=false"));
     }
 
+    @Test
+    void gatewayNoneInTheUrlFlagOutranksTheSettings() {
+        assertEquals(
+                "",
+                read("", "--url=fencegate://a?gateway=none", "--set=cluster.members=x")
+                        .get(Settings.CLIENT_GATEWAY_CHANNEL));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "fencegate://a | --timeout=1s --set=client.label=x |",
+                "fencegate://a | --url=fencegate+tls://p?ca=c&ttl=5s | fencegate+tls://p?ca=c&ttl=5s",
+                "fencegate://a | --url=fencegate://b | fencegate://b:13110",
+                "fencegate://a | --sequencer=0=b:1,1=c:2 | fencegate://b:1,c:2",
+                WITH_LOGIN + "?gateway=none | --sequencer=0=b:1 | fencegate://app:a-secret-of-the-app@b:1?gateway=none",
+                "fencegate+tcp://app:a-secret-of-the-app@p | --credentials=/a&b | fencegate+tcp://p?credentials=/a%26b",
+                "fencegate+tls://p?ca=c&ttl=5s | --set=cluster.members=x " + SECRET
+                        + " | fencegate://x:13110?ttl=5s&gateway=x:13140/13141&credentials=/cluster.secret"
+            })
+    void aProgramGetsTheUrlOfWhatTheOptionsSelect(final String variable, final String args, final String expected) {
+        assertEquals(Optional.ofNullable(expected), urlForProgram(variable, args.split(" ")));
+    }
+
+    @Test
+    void aProgramGetsTheDirectoryOfALocalServer(@TempDir final Path directory) throws IOException {
+        new LocalEndpoints("/aeron", "0=localhost:1", "aeron:ipc").write(directory);
+        assertEquals(Optional.of("fencegate:local?dir=" + directory), urlForProgram(WITH_LOGIN, "--dir=" + directory));
+    }
+
+    private static Optional<String> urlForProgram(final String variable, final String... args) {
+        final Caller caller = CommandLine.populateCommand(new Caller(), args);
+        return caller.options.urlForProgram(read(caller, variable), terminalWith(variable));
+    }
+
+    private static Terminal terminalWith(final String variable) {
+        return new Terminal(System.in, System.out, System.err, Map.of(ConnectionString.VARIABLE, variable));
+    }
+
     private static boolean requiresSignature(final String variable, final String... args) {
         return read(variable, args).get(Settings.CLIENT_SIGNATURE_REQUIRED);
     }
@@ -149,8 +189,7 @@ class ConnectionStringOptionTest {
     private static Configuration read(final Caller caller, final String variable) {
         final Properties before = (Properties) System.getProperties().clone();
         try {
-            return caller.options.read(
-                    new Terminal(System.in, System.out, System.err, Map.of(ConnectionString.VARIABLE, variable)));
+            return caller.options.read(terminalWith(variable));
         } finally {
             System.setProperties(before);
         }

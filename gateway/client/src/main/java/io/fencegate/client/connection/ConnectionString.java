@@ -50,7 +50,7 @@ public final class ConnectionString {
     private final String sequencer;
     private final ProxyAddresses proxies;
     private final Login login;
-    private final boolean isGatewayDiscovered;
+    private final Optional<String> gatewayParameter;
     private final Optional<String> gateway;
     private final Optional<String> reply;
     private final Optional<String> label;
@@ -76,10 +76,11 @@ public final class ConnectionString {
                 ? null
                 : parseNodes(hosts);
         redacted = at < 0 ? text : scheme + login.principal().name() + ":***" + text.substring(at);
-        isGatewayDiscovered = parameters.get("gateway").equals(Optional.of("auto"));
-        require(!isGatewayDiscovered || sequencer != null, "gateway=auto needs the sequencer's hosts");
-        gateway =
-                parameters.get("gateway").filter(given -> !isGatewayDiscovered).map(GatewayAddress::toChannel);
+        gatewayParameter = parameters.get("gateway");
+        gateway = gatewayParameter.filter(given -> !given.matches("auto|none")).map(GatewayAddress::toChannel);
+        require(
+                gatewayParameter.isEmpty() || gateway.isPresent() || sequencer != null,
+                "gateway=" + gatewayParameter.orElse("") + " needs the sequencer's hosts");
         reply = parameters.get("reply").map(address -> "aeron:udp?endpoint=" + HostPort.parse("reply", address, 0));
         label = parameters.get("label");
 
@@ -174,7 +175,8 @@ public final class ConnectionString {
 
     /**
      * {@return the Aeron channel for {@code gateway=host[:port][/responsePort]} or {@code gateway=ipc}, or the members'
-     * channels for {@code gateway=a,b,c}; empty for {@code gateway=auto}}
+     * channels for {@code gateway=a,b,c}; empty for {@code gateway=auto}, {@code gateway=none}
+     * and without the parameter}
      */
     public Optional<String> gatewayChannel() {
         return gateway;
@@ -185,9 +187,17 @@ public final class ConnectionString {
         return Optional.ofNullable(proxies);
     }
 
-    /** {@return whether {@code gateway=auto} asks the sequencer's hosts for the gateways and partitions} */
+    /**
+     * {@return whether the sequencer's hosts are asked for the gateways and partitions} They are with {@code
+     * gateway=auto} and without the parameter, and are not with {@code gateway=none}.
+     */
     public boolean isGatewayDiscovered() {
-        return isGatewayDiscovered;
+        return sequencer != null && gatewayParameter.orElse("auto").equals("auto");
+    }
+
+    /** {@return whether {@code gateway} is given} Without it, the deployment need not have a gateway. */
+    public boolean hasGatewayParameter() {
+        return gatewayParameter.isPresent();
     }
 
     /** {@return the Aeron channel for {@code reply=host[:port]}, where the sequencer sends its responses} */
@@ -237,12 +247,12 @@ public final class ConnectionString {
 
     /**
      * {@return whether {@code signature=required} rejects servers that do not sign the login} That is the default with
-     * a login and {@code gateway=auto}, because nothing else authenticates the discovered addresses.
+     * a login and discovered gateways, because nothing else authenticates their addresses.
      */
     public boolean isSignatureRequired() {
         return signature
                 .map("required"::equals)
-                .orElse(isGatewayDiscovered && (login != null || credentialsFile.isPresent()));
+                .orElse(isGatewayDiscovered() && (login != null || credentialsFile.isPresent()));
     }
 
     /** {@return whether this is {@value #LOCAL}, whose addresses come from a running {@code fencegate up}} */

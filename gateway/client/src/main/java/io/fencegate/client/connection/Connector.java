@@ -71,6 +71,9 @@ final class Connector implements ClientSource {
     private volatile Throwable driverError;
     private volatile String gateway;
 
+    /** Whether the hosts are still to be asked for the gateways. */
+    private volatile boolean isDiscovering;
+
     Connector(final ConnectionString url, final Duration timeout, final boolean needsSequencer) {
         if (needsSequencer) {
             Libraries.checkClusterClient();
@@ -83,6 +86,7 @@ final class Connector implements ClientSource {
         this.timeoutNs = timeout.toNanos();
         this.directory = url.directory().orElseGet(() -> LocalEndpoints.defaultDirectory(System.getenv()));
         this.login = loginOf(url);
+        this.isDiscovering = url.isGatewayDiscovered();
     }
 
     /** Retries until the timeout while the local server is not up, or a host does not resolve. */
@@ -243,9 +247,11 @@ final class Connector implements ClientSource {
         if (needsSequencer && !HostLookup.isAnyKnown(current.sequencerOr(sequencer))) {
             checkHosts(sequencer, null);
         }
-        if (url.isGatewayDiscovered() && gateway == null) {
-            gateway = GatewayDiscovery.channelOf(
-                    sequencer, Duration.ofNanos(Math.min(timeoutNs, DISCOVERY_TIMEOUT.toNanos())));
+        if (isDiscovering) {
+            final Duration timeout = Duration.ofNanos(Math.min(timeoutNs, DISCOVERY_TIMEOUT.toNanos()));
+            gateway = GatewayDiscovery.find(sequencer, timeout, url.hasGatewayParameter())
+                    .orElse(null);
+            isDiscovering = false;
         }
         final ClientConfig config = config(Optional.ofNullable(found), sequencer);
         if (gateway != null && current.gateway() == null && !HostLookup.isAnyMemberKnown(gateway)) {
@@ -367,7 +373,7 @@ final class Connector implements ClientSource {
     @Override
     public boolean hasGateway() {
         // A local server that has not been found yet will name its gateway.
-        return gateway != null || url.isGatewayDiscovered() || url.isLocal() && local == null;
+        return isDiscovering || gateway != null || url.isLocal() && local == null;
     }
 
     @Override

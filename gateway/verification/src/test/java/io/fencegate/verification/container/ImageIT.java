@@ -92,7 +92,12 @@ final class ImageIT {
                     .networkOf(server.awaitReady())
                     .mount(secret, "/etc/fencegate/login", true);
             final Program lock = client.start(
-                    "lock", "a", "--sequencer", "0=127.0.0.1:13110", "--", "cat", "/etc/fencegate/login/app.login");
+                    "lock",
+                    "a",
+                    "--url=fencegate://127.0.0.1?gateway=none",
+                    "--",
+                    "cat",
+                    "/etc/fencegate/login/app.login");
 
             assertContains(lock.succeed(), "app:");
             assertFalse(lock.err().contains("native"), lock::toString);

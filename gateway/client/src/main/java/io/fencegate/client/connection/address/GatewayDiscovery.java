@@ -5,11 +5,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
-/** Finds the gateways for {@code gateway=auto}, in the first status report of a sequencer node that names them. */
+/** Finds the gateways of a deployment, in the first status report of a sequencer node that names them. */
 public final class GatewayDiscovery {
     private GatewayDiscovery() {}
 
@@ -21,24 +22,47 @@ public final class GatewayDiscovery {
      * @throws NotReachableException if no node names gateways that are reached over UDP, within the timeout
      */
     public static String channelOf(final String sequencer, final Duration timeout) {
-        final CompletableFuture<String> first = new CompletableFuture<>();
+        return find(sequencer, timeout, true).orElseThrow();
+    }
+
+    /**
+     * Like {@link #channelOf(String, Duration)}, but unless a gateway {@code isRequired}, it returns empty for a
+     * deployment that has none.
+     */
+    public static Optional<String> find(final String sequencer, final Duration timeout, final boolean isRequired) {
+        final CompletableFuture<Optional<String>> first = new CompletableFuture<>();
         final List<CompletableFuture<String>> problems = new ArrayList<>();
         for (final HostPort node : nodesOf(sequencer)) {
             problems.add(StatusQuery.start(node, timeout)
-                    .thenAccept(report -> first.complete(channelOf(report, node)))
+                    .thenAccept(report -> first.complete(
+                            !isRequired && hasNoGateway(report)
+                                    ? Optional.empty()
+                                    : Optional.of(channelOf(report, node))))
                     .handle((found, failure) -> failure == null ? "" : node + ": " + StatusQuery.reasonOf(failure)));
         }
-        CompletableFuture.allOf(problems.toArray(CompletableFuture<?>[]::new)).thenRun(() -> first.complete(null));
-        final String channel = first.join();
-        if (channel == null) {
+        CompletableFuture.anyOf(first, CompletableFuture.allOf(problems.toArray(CompletableFuture<?>[]::new)))
+                .join();
+        if (!first.isDone()) {
             throw new NotReachableException(
-                    "Cannot discover the gateways: unreachable=sequencer ("
+                    "Cannot discover the gateways: unreachable=sequencer endpoints=" + sequencer + " ("
                             + problems.stream().map(CompletableFuture::join).collect(Collectors.joining("; "))
-                            + "). Check that the nodes run this release and that their TCP ports are open, or list the"
-                            + " gateways in the connection string. For a proxy, use fencegate+tls://.",
+                            + "). Check that the nodes are running and that their TCP ports are open, or add"
+                            + " gateway=HOSTS to the connection string. For a proxy, use fencegate+tls://.",
                     null);
         }
-        return channel;
+        return first.join();
+    }
+
+    /**
+     * A node may not know a gateway's address, but every gateway registers its journal. Only a ready node has
+     * replayed the registry.
+     */
+    private static boolean hasNoGateway(final StatusReport report) {
+        return report.gateway().isEmpty()
+                && report.servers().stream()
+                        .anyMatch(server -> "sequencer".equals(server.get("role"))
+                                && "READY".equals(server.get("state"))
+                                && "0".equals(server.getOrDefault("journals", "0")));
     }
 
     /** Returns the nodes of a list {@code 0=host:port,1=host:port}, in which the numbers may be missing. */
@@ -68,7 +92,7 @@ public final class GatewayDiscovery {
     private static String channelOf(final StatusReport report, final HostPort sender) {
         final String gateways = gatewaysOf(report, sender);
         if (gateways.isEmpty()) {
-            throw new IllegalArgumentException("it knows no gateway; set client.gateway.channel there");
+            throw new IllegalArgumentException("it knows no gateway's address; set client.gateway.channel there");
         }
         if (List.of(gateways.split(";")).contains("ipc")) {
             throw new IllegalArgumentException("its gateway serves only that host; set gateway.udp.requests there");

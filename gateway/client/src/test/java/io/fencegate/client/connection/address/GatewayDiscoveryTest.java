@@ -61,17 +61,40 @@ class GatewayDiscoveryTest {
     }
 
     @Test
+    void onlyAReadyNodeWithAnEmptyRegistryShowsThatThereIsNoGateway() throws IOException {
+        final Duration timeout = Duration.ofHours(1);
+        assertEquals(Optional.empty(), GatewayDiscovery.find(silent() + "," + node("READY", 0), timeout, false));
+
+        final String doubtful = node("READY", 1) + "," + node("STARTING", 0);
+        assertThrows(NotReachableException.class, () -> GatewayDiscovery.find(doubtful, timeout, false));
+        final String alone = node("READY", 0);
+        assertThrows(NotReachableException.class, () -> GatewayDiscovery.find(alone, timeout, true));
+    }
+
+    /** Returns the address of a node that knows no gateway. */
+    private String node(final String state, final int journals) throws IOException {
+        final Map<String, String> fields =
+                Map.of("role", "sequencer", "state", state, "journals", Integer.toString(journals));
+        return serving(new StatusReport(Map.of("gateway", ""), List.of(fields)).format());
+    }
+
+    @Test
     void aChannelAndAConnectionStringNameTheSameGateways() {
         final String gateways = "a:1/2,[::1]:3/9;ipc";
         assertEquals(gateways, GatewayAddress.ofChannel(GatewayAddress.toChannel(gateways)));
     }
 
     @Test
-    void onlyTheWordAutoAsksForDiscovery() {
+    void gatewaysAreDiscoveredUnlessTheUrlNamesThemOrNone() {
         final ConnectionString auto = ConnectionString.parse("fencegate://a,b,c?gateway=auto");
         assertTrue(auto.isGatewayDiscovered());
         assertEquals(Optional.empty(), auto.gatewayChannel());
-        assertFalse(ConnectionString.parse("fencegate://a,b,c").isGatewayDiscovered());
+        assertTrue(ConnectionString.parse("fencegate://a,b,c").isGatewayDiscovered());
+        assertFalse(ConnectionString.parse("fencegate://a?gateway=none").isGatewayDiscovered());
+        assertEquals(
+                Optional.empty(),
+                ConnectionString.parse("fencegate://a?gateway=none").gatewayChannel());
+        assertThrows(IllegalArgumentException.class, () -> ConnectionString.parse("fencegate:local?gateway=none"));
         assertFalse(ConnectionString.parse("fencegate://a?gateway=auto:13140").isGatewayDiscovered());
         assertThrows(IllegalArgumentException.class, () -> ConnectionString.parse("fencegate://?gateway=auto"));
     }
