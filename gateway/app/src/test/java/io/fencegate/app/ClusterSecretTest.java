@@ -60,12 +60,11 @@ class ClusterSecretTest {
     @Test
     void aChangeOfOnePartKeepsTheOthers() throws IOException {
         final String operator = operatorLine();
-        final String first =
-                "%016x".formatted(new SealKeyFile(secret).live().get(0).fingerprint());
+        final long first = new SealKeyFile(secret).live().get(0).fingerprint();
 
         succeed("keygen", "--append", secret.toString());
         succeed("credentials", secret.toString(), "add", "billing", "--prefix", "invoices/");
-        succeed("keygen", "--retire", first, secret.toString());
+        new SealKeyFile(secret).retire(first);
         succeed("credentials", secret.toString(), "remove", "app");
 
         assertEquals(

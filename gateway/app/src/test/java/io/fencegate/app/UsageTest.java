@@ -62,6 +62,7 @@ class UsageTest {
                 "raise-floor 99999999999999999999",
                 "lock orders",
                 "lock orders --grace soon -- true",
+                "lock orders --ttl 499ms -- true",
                 "lock -- true",
                 "watch a b",
                 "stat nonsense",
@@ -349,15 +350,21 @@ class UsageTest {
     }
 
     @Test
-    void aKeyIsAppendedAndAnotherOneRetired() throws Exception {
+    void aKeyIsNotRetiredWithoutAskingTheSequencer() throws Exception {
         final Path file = directory.resolve("seal.key");
         final String first = fingerprint(InProcess.run("keygen", file.toString()));
+        assertTrue(InProcess.run("keygen", "--retire", first, file.toString())
+                .err()
+                .contains("the last key"));
         final String second = fingerprint(InProcess.run("keygen", "--append", file.toString()));
-        final InProcess retired = InProcess.run("keygen", file.toString(), "--retire", first, "--json");
+        final String keys = Files.readString(file);
 
-        assertEquals("{\"file\":\"" + file + "\",\"fingerprint\":\"" + first + "\"}\n", retired.out());
+        final InProcess unasked = InProcess.run("keygen", file.toString(), "--retire", first, "--dir=" + directory);
+
         assertFalse(first.equals(second));
-        assertSentence(InProcess.run("keygen", "--retire", second, file.toString()));
+        assertSentence(unasked);
+        assertTrue(unasked.err().contains("pass a host's --config"), unasked.err());
+        assertEquals(keys, Files.readString(file));
     }
 
     private static String fingerprint(final InProcess keygen) {

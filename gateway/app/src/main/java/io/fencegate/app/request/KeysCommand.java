@@ -19,6 +19,7 @@ import io.fencegate.core.grant.SealKey.Action;
 import io.fencegate.core.grant.Sealer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -116,8 +117,28 @@ public final class KeysCommand extends ClientCommand {
         if (action == Action.ADD) {
             find(own, fingerprint);
         }
+        final Optional<Long> sealing = action == Action.ADD
+                ? Optional.of(fingerprint)
+                : live.fingerprints().stream()
+                        .filter(other -> other != fingerprint)
+                        .findFirst();
+        sealing.ifPresent(this::requireAccepted);
         final long mac = Sealer.of(newest).change(action, fingerprint, live.revision());
         return new KeyChange(action, fingerprint, live.revision(), mac);
+    }
+
+    /** Gateways refuse every grant that is sealed with a key that their file marks as retired. */
+    private void requireAccepted(final long sealing) {
+        final boolean isRetired = keyFile().all().stream().anyMatch(own -> own.fingerprint() == sealing)
+                && keyFile().live().stream().noneMatch(own -> own.fingerprint() == sealing);
+        if (isRetired) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    "KEY_RETIRED: the sequencer would seal grants with a key that the key file marks as retired:"
+                            + " fingerprint=" + Formats.fingerprint(sealing)
+                            + "; to switch to another key, add a new one with: fencegate keygen --append",
+                    new JsonObject().put("verdict", "KEY_RETIRED").put("fingerprint", Formats.fingerprint(sealing)));
+        }
     }
 
     private String secret() {

@@ -3,15 +3,18 @@ package io.fencegate.app.server;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.output.JsonObject;
 import io.fencegate.app.output.Terminal;
+import io.fencegate.app.request.ClientCommand;
+import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.client.FencegateClient;
 import io.fencegate.core.grant.SealKey;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
+import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -21,7 +24,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Create, add or retire a seal key in a key file.",
             "The file is readable only by its owner. The sequencer and its gateways share it"
-                    + " (seal.key.file). It holds several keys during a rotation: see sequencer keys."
+                    + " (seal.key.file). It holds several keys during a rotation: see sequencer keys.",
+            "Only --retire connects: it asks the sequencer which key is in use, and refuses to retire that one."
         },
         footer = {
             "",
@@ -29,17 +33,13 @@ import picocli.CommandLine.Parameters;
             "  $ fencegate keygen seal.key",
             "  file=seal.key fingerprint=3b8f0c3a5d1e9f27",
             "  $ fencegate keygen --append seal.key",
-            "  $ fencegate keygen --retire 3b8f0c3a5d1e9f27 seal.key",
+            "  $ fencegate keygen --retire 3b8f0c3a5d1e9f27 seal.key --config fencegate.properties",
             "",
-            "Exit codes: 0 success; 2 invalid usage, or the file already exists, lacks the given key or"
-                    + " cannot be written."
+            "Exit codes: 0 success; 1 the key is in use;"
+                    + " 2 invalid usage, or the file already exists, lacks the given key or"
+                    + " cannot be written; 3 sequencer unreachable."
         })
-public final class KeygenCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
-
+public final class KeygenCommand extends ClientCommand {
     @Option(names = "--append", description = "Add a new key to an existing file.")
     private boolean append;
 
@@ -52,34 +52,75 @@ public final class KeygenCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "Key file to create, or to change with --append or --retire.")
     private Path file;
 
+    private long retired;
+
     public KeygenCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, Target.SEQUENCER);
     }
 
     @Override
     public Integer call() {
-        final String fingerprint = change();
-        terminal.print(
-                output.json()
-                        ? new JsonObject()
-                                .put("file", file.toString())
-                                .put("fingerprint", fingerprint)
-                                .toString()
-                        : "file=" + file + " fingerprint=" + fingerprint);
-        return ExitCode.DONE.code();
-    }
-
-    private String change() {
-        if (append && retire != null) {
+        if (retire == null) {
+            final SealKey key = append ? new SealKeyFile(file).append() : SealKeyFile.create(file);
+            return printKey(key.fingerprint());
+        }
+        if (append) {
             throw new CommandException(
                     ExitCode.USAGE, "--append and --retire cannot be combined; see: fencegate keygen --help");
         }
-        if (retire != null) {
-            final long fingerprint = Formats.parseFingerprint(retire);
-            new SealKeyFile(file).retire(fingerprint);
-            return Formats.fingerprint(fingerprint);
+        return super.call();
+    }
+
+    /** The key file of {@code up} is in its data directory. */
+    @Override
+    protected Optional<Path> defaultDirectory() {
+        return Optional.ofNullable(file.toAbsolutePath().normalize().getParent())
+                .filter(parent -> Files.exists(DataDirectory.endpointsFile(parent)));
+    }
+
+    @Override
+    protected void prepare() {
+        retired = Formats.parseFingerprint(retire);
+        new SealKeyFile(file).checkRetirable(retired);
+        if (!hasSequencer()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "--retire must ask the sequencer which key is in use; pass a host's --config, or --url");
         }
-        final SealKey key = append ? new SealKeyFile(file).append() : SealKeyFile.create(file);
-        return Formats.fingerprint(key.fingerprint());
+    }
+
+    @Override
+    protected int execute(final FencegateClient client) {
+        final SealKeyFile keys = new SealKeyFile(file);
+        final List<Long> live = client.keys().live().fingerprints();
+        if (live.isEmpty() || keys.all().stream().noneMatch(key -> key.fingerprint() == live.get(0))) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the sequencer seals with no key of this file: file=" + file
+                            + "; select the file's own servers with --config or --url, or use their current file");
+        }
+        if (live.get(0) == retired) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    "KEY_IN_USE: the sequencer seals every grant with this key, so gateways would refuse them all:"
+                            + " fingerprint=" + retire + "; first switch to another with: fencegate sequencer keys add",
+                    new JsonObject().put("verdict", "KEY_IN_USE").put("fingerprint", Formats.fingerprint(retired)));
+        }
+        keys.retire(retired);
+        progress().close();
+        return printKey(retired);
+    }
+
+    private int printKey(final long key) {
+        final String fingerprint = Formats.fingerprint(key);
+        terminal()
+                .print(
+                        json()
+                                ? new JsonObject()
+                                        .put("file", file.toString())
+                                        .put("fingerprint", fingerprint)
+                                        .toString()
+                                : "file=" + file + " fingerprint=" + fingerprint);
+        return ExitCode.DONE.code();
     }
 }

@@ -51,6 +51,10 @@ final class Assessment {
         clusters.forEach(this::assess);
         clusters.forEach(this::assessDisksAndCommits);
         servers.stream()
+                .filter(server -> server.role().equals(Server.SEQUENCER) && isLeader(server))
+                .flatMap(leader -> leader.sealingKey().stream())
+                .forEach(this::assessKeys);
+        servers.stream()
                 .filter(Server::isAboutToStop)
                 .map(Server::host)
                 .distinct()
@@ -189,6 +193,17 @@ final class Assessment {
             outages.add(cluster + " does not commit: pendingMs=" + pendingMs);
         } else if (pendingMs >= SLOW_COMMIT_MS) {
             impairments.add(cluster + " commits slowly: pendingMs=" + pendingMs);
+        }
+    }
+
+    /** Only the gateway that leads checks seals, but any member may be the next one. */
+    private void assessKeys(final String sealingKey) {
+        for (final Server server : servers) {
+            if (server.role().equals(Server.GATEWAY) && server.refusesKey(sealingKey)) {
+                (isLeader(server) ? outages : impairments)
+                        .add("the gateway at " + server.address() + " refuses new grants, because its key file lacks"
+                                + " the sequencer's key or marks it as retired: key=" + sealingKey);
+            }
         }
     }
 

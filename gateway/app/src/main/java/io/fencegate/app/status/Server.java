@@ -1,6 +1,8 @@
 package io.fencegate.app.status;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
@@ -56,6 +58,17 @@ record Server(String role, int partition, int node, String address, String host,
     /** Returns whether it serves only until its host's proxy has closed its connections. */
     boolean isAboutToStop() {
         return isReady() && "STOPPING".equals(fields.get("missing"));
+    }
+
+    /** Returns the key with which a sequencer node seals grants, which is {@code none} if it seals nothing. */
+    Optional<String> sealingKey() {
+        return Optional.ofNullable(fields.get("liveKeys")).map(keys -> keys.split(",")[0]);
+    }
+
+    /** A gateway without a key file checks no seal. One whose file is unusable keeps keys that it does not report. */
+    boolean refusesKey(final String key) {
+        final String accepted = fields.getOrDefault("acceptedKeys", "");
+        return !accepted.isEmpty() && !List.of(accepted.split(",")).contains(key);
     }
 
     boolean hasSlowDisk() {

@@ -206,6 +206,17 @@ class AssessmentTest {
         assertEquals(state == Assessment.State.HEALTHY, assessment.canLoseHost());
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 'old,new', HEALTHY", "0, '', HEALTHY", "0, old, UNAVAILABLE", "1, old, DEGRADED"})
+    void aGatewayMustAcceptTheSequencersNewestKey(final int node, final String accepted, final Assessment.State state) {
+        final List<Server> servers = cluster(Server.GATEWAY, 0, "LFF", "abc");
+        servers.get(node).fields().put("acceptedKeys", accepted);
+        servers.addAll(cluster(Server.SEQUENCER, 0, "LFF", "abc"));
+        servers.get(3).fields().put("liveKeys", "new,old");
+
+        assertEquals(state, new Assessment(servers).state());
+    }
+
     private static List<Server> cluster(
             final String role, final int partition, final String letters, final String hosts) {
         final List<Server> servers = new ArrayList<>();

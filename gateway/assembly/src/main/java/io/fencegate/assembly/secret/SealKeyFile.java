@@ -93,6 +93,22 @@ public final class SealKeyFile {
     public void retire(final long fingerprint) {
         final List<String> lines = lines();
         final List<Entry> entries = parse(lines);
+        checkRetirable(entries, fingerprint);
+        final List<String> retiring = entries.stream()
+                .filter(entry -> entry.key.fingerprint() == fingerprint && !entry.isRetired)
+                .map(Entry::text)
+                .toList();
+        replace(lines.stream()
+                .map(line -> retiring.contains(line) ? line + " " + RETIRED : line)
+                .toList());
+    }
+
+    /** Throws what {@link #retire} would throw for this key, and changes nothing. */
+    public void checkRetirable(final long fingerprint) {
+        checkRetirable(entries(), fingerprint);
+    }
+
+    private void checkRetirable(final List<Entry> entries, final long fingerprint) {
         if (entries.stream().noneMatch(entry -> entry.key.fingerprint() == fingerprint)) {
             throw new AssemblyException(
                     FailureKind.INVALID,
@@ -104,13 +120,6 @@ public final class SealKeyFile {
                     "cannot retire the last key: file=" + path + String.format(" fingerprint=%016x", fingerprint)
                             + "; add another one first with: fencegate keygen --append '" + path + "'");
         }
-        final List<String> retiring = entries.stream()
-                .filter(entry -> entry.key.fingerprint() == fingerprint && !entry.isRetired)
-                .map(Entry::text)
-                .toList();
-        replace(lines.stream()
-                .map(line -> retiring.contains(line) ? line + " " + RETIRED : line)
-                .toList());
     }
 
     /**

@@ -119,8 +119,9 @@ final class KeyCheck {
         }
     }
 
+    /** A retired key counts as missing, because gateways refuse its seals. */
     private boolean lacksKey(final Map<String, String> process) {
-        final String keys = process.get("keys");
+        final String keys = process.getOrDefault("acceptedKeys", process.get("keys"));
         return keys != null && !List.of(keys.split(",")).contains(fingerprint);
     }
 

@@ -40,6 +40,13 @@ class KeyCheckTest {
     }
 
     @Test
+    void aRetiredKeyCountsAsMissing() {
+        hosts.put("g", new StatusReport(Map.of("keys", "new,old", "acceptedKeys", "old"), List.of()));
+
+        assertRefused(true, "the key is not in the key file of the gateway at g:2:");
+    }
+
+    @Test
     void aNodeThatIsDownNeedsForce() {
         hosts.remove("b");
 
