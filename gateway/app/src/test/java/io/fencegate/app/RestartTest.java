@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.core.grant.Ticket;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -104,8 +105,7 @@ class RestartTest {
             loseSequencer(up);
         }
         try (Spawned up = upWithoutCheckIns()) {
-            final String ticket =
-                    call("", "acquire", "orders", "--ttl", "10m").out().strip();
+            final String ticket = acquireWithoutOpening();
             final InProcess written = call("two\n", "write", "orders", "--ticket", ticket);
             assertEquals(0, written.exitCode(), written.err());
             assertTrue(written.err().contains("use the new ticket: fg1.orders."), written.err());
@@ -128,8 +128,7 @@ class RestartTest {
         final String dir = system().toString();
         try (Spawned up = upWithoutCheckIns("--floor=9/1")) {
             up.awaitErr("going on without the registry");
-            final String ticket =
-                    call("", "acquire", "orders", "--ttl", "10m").out().strip();
+            final String ticket = acquireWithoutOpening();
 
             final InProcess lock = InProcess.run("lock", "--dir", dir, "invoices", "--", "/bin/true");
             final InProcess write = call("one\n", "write", "orders", "--ticket", ticket);
@@ -141,6 +140,14 @@ class RestartTest {
             assertTrue(lock.err().contains("below the gateway's token floor"), lock.err());
             assertFalse(lock.err().contains("sequencer rebuild"), lock.err());
         }
+    }
+
+    /** Leaves the heal to the first write. */
+    private String acquireWithoutOpening() {
+        final String node = LocalEndpoints.read(system()).sequencer().substring("0=".length());
+        return call("", "acquire", "orders", "--ttl=10m", "--url=fencegate://" + node + "?gateway=none")
+                .out()
+                .strip();
     }
 
     /** A gateway that checks in raises the sequencer's tokens itself, which leaves nothing to heal. */
