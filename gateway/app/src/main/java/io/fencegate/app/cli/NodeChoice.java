@@ -32,7 +32,9 @@ public final class NodeChoice {
             " 'hostname' selects the entry with this host's name, or else the number that ends the name, as in web-2.";
 
     private static final String HOSTNAME = "hostname";
-    private static final Pattern ORDINAL = Pattern.compile("[^.]*-(\\d{1,9})(?:\\..*)?");
+
+    /** A name that ends in an IP address, such as {@code ip-10-0-0-1}, has no ordinal. */
+    private static final Pattern ORDINAL = Pattern.compile("(?![^.]*(?:-\\d+){4}(?:\\.|$))[^.]*-(\\d{1,9})(?:\\..*)?");
 
     private OptionalInt given;
 

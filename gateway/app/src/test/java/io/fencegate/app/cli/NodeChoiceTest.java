@@ -38,6 +38,7 @@ class NodeChoiceTest {
             gw-3            | a:1,b:1,c:1           | does not end in -0 to -2
             gw-99999999999  | a:1,b:1,c:1           | matches no node
             gw.zone-1       | a:1,b:1,c:1           | matches no node
+            ip-10-0-0-1.ec2 | a:1,b:1,c:1           | matches no node
             gw-1            | gw-1:1,gw-1:11,c:1    | matches several nodes
             gw              | gw.a:1,gw.b:1,gw.c:1  | matches several nodes
             """)
