@@ -19,6 +19,7 @@ import io.fencegate.client.session.engine.LeaseMachine;
 import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.SequencerTransport;
+import io.fencegate.core.grant.Grant;
 import io.fencegate.core.login.LoginPlace;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -142,11 +143,17 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
 
     /** Sends the commands that are due, and returns the work count. */
     public int flush() {
-        final int sent = engine.send(this);
+        final int sent = engine.send(this) + presentUnknownGrant();
         if (sent > 0) {
             connection.flush();
         }
         return sent;
+    }
+
+    /** It may be the only proof that the sequencer was rolled back. It is sent once, and its response is ignored. */
+    private int presentUnknownGrant() {
+        final Grant unknown = connection.isConnected() ? engine.session().takeUnknownGrant() : null;
+        return unknown != null && send(LeaseCommand.present(engine.requestIds().next(), unknown)) ? 1 : 0;
     }
 
     /** Returns whether there is a session. Later duty cycles start one if there is none. */

@@ -8,6 +8,7 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LiveLimits;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,6 +41,7 @@ public final class SequencerCounters implements LoginCounters {
     private final AtomicLong bootstrapsIgnored = new AtomicLong();
     private final AtomicLong keysRevision = new AtomicLong();
     private final AtomicLongArray keys = new AtomicLongArray(2);
+    private final AtomicReference<RollbackEvidence> rollbackEvidence = new AtomicReference<>();
     private final AtomicReference<LeaseLimits> limits = new AtomicReference<>();
     private final AtomicLong leases = new AtomicLong();
     private final AtomicLong waiters = new AtomicLong();
@@ -348,6 +350,16 @@ public final class SequencerCounters implements LoginCounters {
         if (ttlMs > ttlLongestMs.get()) {
             ttlLongestMs.set(ttlMs);
         }
+    }
+
+    /** Returns the latest proof in the log that the sequencer was rolled back. */
+    public Optional<RollbackEvidence> rollbackEvidence() {
+        return Optional.ofNullable(rollbackEvidence.get());
+    }
+
+    /** Records a proof that the sequencer was rolled back. */
+    public void onRollbackEvidence(final RollbackEvidence evidence) {
+        rollbackEvidence.set(evidence);
     }
 
     /** Returns the access rules and limits, or null before the service has started. */

@@ -42,6 +42,7 @@ final class CommandProcessor implements LeaseCommandHandler {
     private final LeaseTable table;
     private final AccessProcessor access;
     private final RegistryProcessor journals;
+    private final RollbackDetector rollbacks;
     private final ResponseRouter responses;
     private final ListProcessor lists;
     private final SessionLabels labels;
@@ -55,7 +56,7 @@ final class CommandProcessor implements LeaseCommandHandler {
     private long logPosition;
 
     /** The processors of the state beside the lease table. */
-    record Administration(AccessProcessor access, RegistryProcessor journals) {}
+    record Administration(AccessProcessor access, RegistryProcessor journals, RollbackDetector rollbacks) {}
 
     CommandProcessor(
             final LeaseTable table,
@@ -68,6 +69,7 @@ final class CommandProcessor implements LeaseCommandHandler {
         this.table = table;
         access = administration.access();
         journals = administration.journals();
+        rollbacks = administration.rollbacks();
         this.responses = responses;
         this.bootstrap = bootstrap;
         this.keys = keys;
@@ -132,6 +134,7 @@ final class CommandProcessor implements LeaseCommandHandler {
     @Override
     public void onRaiseFloor(final DecodedCommand command) {
         if (tryStart(command)) {
+            rollbacks.onRaiseFloor(command);
             // Only an operator's command names no resource. It needs the operator's rights instead of a proof.
             final boolean isOperatorCommand = command.nameLength() == 0;
             final CachedCommandKind kind =
@@ -303,6 +306,7 @@ final class CommandProcessor implements LeaseCommandHandler {
     @Override
     public void onCheckIn(final long clientId, final long requestId, final CheckIn request, final long mac) {
         if (bootstrap.isBootstrapped()) {
+            rollbacks.onCheckIn(request, mac);
             journals.checkIn(
                     session, clientId, requestId, request, mac, table.access().mayOperate(principal));
         } else {

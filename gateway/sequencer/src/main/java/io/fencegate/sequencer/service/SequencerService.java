@@ -68,6 +68,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private final TokenSequence tokens = new TokenSequence();
     private final LeaseTable table;
     private final RegistryProcessor journals;
+    private final RollbackDetector rollbacks;
     private final CommandProcessor processor;
     private final SessionPrincipals principals = new SessionPrincipals();
     private final SessionLabels labels = new SessionLabels();
@@ -116,9 +117,11 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         table.reportTimesTo(counters.times());
         final AccessProcessor access = new AccessProcessor(table.access(), responses, watches);
         journals = new RegistryProcessor(features, tokens, responses, keys.sealer(), clock);
+        rollbacks = new RollbackDetector(
+                tokens, journals.registry(), keys.sealer(), clock, this::isRebuilding, counters::onRollbackEvidence);
         processor = new CommandProcessor(
                 table,
-                new CommandProcessor.Administration(access, journals),
+                new CommandProcessor.Administration(access, journals, rollbacks),
                 responses,
                 bootstrap,
                 keys,
@@ -158,7 +161,9 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         if (isRetired()) {
             return;
         }
+        final long nextToken = tokens.peek();
         tokens.onTerm(termBase + leadershipTermId);
+        rollbacks.onNewTerm(nextToken);
         table.onClock(timestamp, clock.advance(tokens.leadershipTermId(), timestamp));
         watches.onNewTerm();
         sessions.onNewTerm();
@@ -468,6 +473,10 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         if (features.level() >= FeatureLevel.CLOCK_TOKENS) {
             tokens.enableClockRange();
         }
+    }
+
+    private boolean isRebuilding() {
+        return !bootstrap.isBootstrapped() || bootstrap.isRestoring() || table.withheldMs(clock.logTimeMs()) > 0;
     }
 
     private boolean isConnected(final long clientId) {

@@ -4,6 +4,8 @@ import io.fencegate.client.session.WakeupScheduler;
 import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LeaseEnd;
+import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 
@@ -87,8 +89,10 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
 
     /** Extends a lease to {@code ttlMs} from now, as its holder. */
     public static LeaseCommand renew(final long requestId, final Grant grant, final long ttlMs) {
-        return new LeaseCommand(
+        final LeaseCommand command = new LeaseCommand(
                 CommandKind.RENEW, grant.clientId(), requestId, grant.resource(), grant.token(), ttlMs, 0);
+        command.argument = grant;
+        return command;
     }
 
     /** Releases a lease, as its holder. */
@@ -101,6 +105,7 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
         final LeaseCommand command = new LeaseCommand(
                 CommandKind.RELEASE, grant.clientId(), requestId, grant.resource(), grant.token(), 0, 0);
         command.referredId = delayMs;
+        command.argument = grant;
         return command;
     }
 
@@ -160,6 +165,18 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
                 new LeaseCommand(CommandKind.RAISE_FLOOR, clientId, requestId, resource, proven.token(), 0, 0);
         command.argument = proven;
         return command;
+    }
+
+    /**
+     * Presents a grant that the sequencer does not know, with its seal as the proof. That raises nothing, but a
+     * sequencer that has never issued the token learns that it was rolled back.
+     */
+    public static LeaseCommand present(final long requestId, final Grant grant) {
+        return raiseFloor(
+                grant.clientId(),
+                requestId,
+                grant.resource(),
+                new Fence(grant.token(), grant.clientId(), grant.seal()));
     }
 
     /** Watches the leases whose names have a prefix. The request ID identifies the watch. */
@@ -325,6 +342,12 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
     /** {@return the fence that the token floor must exceed} */
     public Fence proven() {
         return argument instanceof Fence proven ? proven : null;
+    }
+
+    /** Returns the sealed grant of a renewal or release if the sequencer has no memory of it, or else null. */
+    Grant unknownGrant() {
+        final boolean isUnknown = response.verdict() == LeaseVerdict.LEASE_LOST && response.end() == LeaseEnd.UNKNOWN;
+        return isUnknown && argument instanceof Grant grant && grant.seal() != 0 ? grant : null;
     }
 
     public KeyChange change() {

@@ -3,6 +3,7 @@ package io.fencegate.client.session.lease;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.SessionSilence;
 import io.fencegate.client.session.WakeupScheduler;
+import io.fencegate.core.grant.Grant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,7 @@ public final class LeaseSession {
     private final SessionSilence silence;
     private LeaseCommand oldest;
     private LeaseCommand newest;
+    private Grant unknownGrant;
     private long transportEpoch = SequencerTransport.DISCONNECTED;
     private long linkDelayNs;
     private int size;
@@ -272,6 +274,7 @@ public final class LeaseSession {
             command.onTimedOut();
         }
         if (command.isDone()) {
+            noteUnknown(command.unknownGrant());
             wakeOwner(command);
             remove(command);
             return;
@@ -283,6 +286,19 @@ public final class LeaseSession {
         } else {
             scheduleResend(command);
         }
+    }
+
+    private void noteUnknown(final Grant grant) {
+        if (grant != null && (unknownGrant == null || grant.token() > unknownGrant.token())) {
+            unknownGrant = grant;
+        }
+    }
+
+    /** Returns the newest grant that the sequencer has had no memory of since the previous call, or null. */
+    public Grant takeUnknownGrant() {
+        final Grant grant = unknownGrant;
+        unknownGrant = null;
+        return grant;
     }
 
     private static void wakeOwner(final LeaseCommand command) {

@@ -1,0 +1,158 @@
+package io.fencegate.sequencer.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.core.grant.Partition;
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.grant.Sealer;
+import io.fencegate.core.grant.Token;
+import io.fencegate.core.lease.command.CheckInMac;
+import io.fencegate.core.lease.command.DecodedCommand;
+import io.fencegate.core.lease.order.LogClock;
+import io.fencegate.core.lease.order.TokenSequence;
+import io.fencegate.core.registry.CheckIn;
+import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.core.registry.JournalRegistry;
+import io.fencegate.core.registry.Stamp;
+import io.fencegate.sequencer.counters.RollbackEvidence;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RollbackDetectorTest {
+    private static final UnsafeBuffer NAME = new UnsafeBuffer("orders".getBytes(StandardCharsets.US_ASCII));
+    private static final long CLIENT = 7;
+    private static final JournalEntry MEMBERS = new JournalEntry(new Partition(0, 1), 1, 0, 3, "a,b,c");
+    private static final JournalEntry SINGLE = new JournalEntry(new Partition(0, 1), 1, 0, 0, "a");
+
+    private final Sealer sealer = Sealer.of(SealKey.parse("1".repeat(SealKey.DIGITS)));
+    private final Sealer stranger = Sealer.of(SealKey.parse("2".repeat(SealKey.DIGITS)));
+    private final TokenSequence tokens = new TokenSequence();
+    private final JournalRegistry registry = new JournalRegistry();
+    private final List<RollbackEvidence> found = new ArrayList<>();
+    private boolean isRebuilding;
+    private final RollbackDetector detector =
+            new RollbackDetector(tokens, registry, sealer, new LogClock(), () -> isRebuilding, found::add);
+
+    @BeforeEach
+    void issueTwoTokens() {
+        registry.enableCheckIns();
+        elect(0);
+        tokens.next();
+        tokens.next();
+    }
+
+    @Test
+    void exactlyTheTokensThatWereNeverIssuedAreProof() {
+        elect(2);
+        tokens.next();
+
+        assertFalse(isProof(sealer, Token.of(0, 2)));
+        assertTrue(isProof(sealer, Token.of(0, 3)));
+        assertTrue(isProof(sealer, Token.of(1, 1)));
+        assertFalse(isProof(sealer, Token.of(2, 1)));
+        assertTrue(isProof(sealer, Token.of(2, 2)));
+        assertTrue(found.get(0).isAfterElection());
+    }
+
+    @Test
+    void aLogWithOneLeaderIsNewAndNoEarlierState() {
+        assertTrue(isProof(sealer, Token.of(5, 1)));
+        assertFalse(found.get(0).isAfterElection());
+    }
+
+    @Test
+    void aClaimWithoutTheKeyProvesNothing() {
+        report(MEMBERS, 1, 0);
+        assertFalse(isProof(stranger, Token.of(5, 1)));
+        assertFalse(isProof(stranger, checkIn(MEMBERS, 9, Token.of(5, 1))));
+
+        sealer.rekey(List.of());
+
+        assertFalse(isProof(sealer, Token.of(5, 1)));
+        assertFalse(isProof(sealer, checkIn(MEMBERS, 9, Token.of(5, 1))));
+    }
+
+    @Test
+    void theHoldersThatARebuildWaitsForProveNothing() {
+        isRebuilding = true;
+        elect(1);
+        assertFalse(isProof(sealer, Token.of(5, 1)));
+
+        isRebuilding = false;
+
+        assertFalse(isProof(sealer, Token.of(0, 3)));
+    }
+
+    @Test
+    void aForgottenCheckInIsProofUnlessAllAreForgotten() {
+        assertFalse(isProof(sealer, checkIn(SINGLE, 9, 0)));
+        report(SINGLE, 9, 0);
+
+        assertFalse(isProof(sealer, checkIn(SINGLE, 9, 0)));
+        assertFalse(isProof(sealer, checkIn(SINGLE, 10, 0)));
+        assertTrue(isProof(sealer, checkIn(SINGLE, 11, 0)));
+    }
+
+    @Test
+    void aMembersNewFenceIsProofIfItWasNeverIssued() {
+        assertFalse(isProof(sealer, checkIn(MEMBERS, 1, Token.of(5, 1))));
+        report(MEMBERS, 1, 0);
+
+        assertFalse(isProof(sealer, checkIn(MEMBERS, 2, Token.of(0, 2))));
+        assertTrue(isProof(sealer, checkIn(MEMBERS, 2, Token.of(0, 3))));
+    }
+
+    @Test
+    void aTokenCeilingProvesNothing() {
+        report(SINGLE, 1, 0);
+
+        assertFalse(isProof(sealer, checkIn(SINGLE, 2, Token.of(0, 1000))));
+        assertEquals(List.of(), found);
+    }
+
+    private void elect(final long term) {
+        final long next = tokens.peek();
+        tokens.onTerm(term);
+        detector.onNewTerm(next);
+    }
+
+    private void report(final JournalEntry journal, final long stamp, final long tokenHighest) {
+        registry.checkIn(checkIn(journal, stamp, tokenHighest), tokens.peek(), 1);
+    }
+
+    private static CheckIn checkIn(final JournalEntry journal, final long stamp, final long tokenHighest) {
+        return new CheckIn(
+                CheckIn.Kind.REPORT,
+                journal,
+                0,
+                Stamp.NONE,
+                new Stamp(stamp, 1),
+                1,
+                1,
+                tokenHighest,
+                tokenHighest,
+                false);
+    }
+
+    private boolean isProof(final Sealer issuer, final long token) {
+        found.clear();
+        detector.onRaiseFloor(new DecodedCommand()
+                .from(CLIENT, 1)
+                .arguments(token, 0, 0)
+                .proven(CLIENT, issuer.seal(token, CLIENT, NAME, 0, NAME.capacity()))
+                .name(NAME, 0, NAME.capacity()));
+        return !found.isEmpty();
+    }
+
+    private boolean isProof(final Sealer issuer, final CheckIn request) {
+        found.clear();
+        detector.onCheckIn(request, CheckInMac.of(issuer, request));
+        return !found.isEmpty();
+    }
+}
