@@ -1,4 +1,5 @@
 # Three sequencer nodes, a replicated gateway and a proxy on one host, with logins and TLS. See docs/reference/role-procedures.md.
+# After the first start, run once: docker compose exec sequencer-0 fencegate sequencer create
 name: fencegate
 
 x-container: &container

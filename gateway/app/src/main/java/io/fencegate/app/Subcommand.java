@@ -51,6 +51,7 @@ import io.fencegate.app.server.ReplaceCommand;
 import io.fencegate.app.server.ResizeCommand;
 import io.fencegate.app.server.SecretCommand;
 import io.fencegate.app.server.SequencerCommand;
+import io.fencegate.app.server.SequencerCreateCommand;
 import io.fencegate.app.server.UpCommand;
 import io.fencegate.app.stat.HealthCommand;
 import io.fencegate.app.stat.StatCommand;
@@ -162,6 +163,7 @@ enum Subcommand {
             case DRIVER -> new DriverCommand(terminal);
             case SEQUENCER ->
                 new CommandLine(new SequencerCommand(terminal))
+                        .addSubcommand(new SequencerCreateCommand(terminal))
                         .addSubcommand(new StatusCommand(terminal))
                         .addSubcommand(new KeysCommand(terminal))
                         .addSubcommand(new AccessCommand(terminal))

@@ -65,6 +65,7 @@ final class FirewalledNetwork implements AutoCloseable {
     }
 
     Command start(final List<String> args) throws IOException {
+        NewSequencer.declareFor(args);
         final List<String> command =
                 new ArrayList<>(List.of("nsenter", "--net", "--target", Long.toString(holder.pid())));
         command.addAll(FencegateJvm.command());

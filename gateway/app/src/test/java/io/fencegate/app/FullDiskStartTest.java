@@ -59,7 +59,7 @@ class FullDiskStartTest {
     void aNodeWithoutInodesWaitsUntilItIsStopped() throws Exception {
         Files.createDirectory(volume.resolve("sequencer"));
         remount("size=1g,nr_inodes=2");
-        try (Spawned node = start("sequencer", "--nodes=1", "--set=metrics.listen=127.0.0.1:0")) {
+        try (Spawned node = start("sequencer", "--nodes=1", "--set=sequencer.grant.delay=1m")) {
             node.awaitErr("the disk is full, by its quota or its inodes: dir=" + volume);
 
             node.terminate();

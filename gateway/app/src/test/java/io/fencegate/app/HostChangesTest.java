@@ -142,6 +142,32 @@ class HostChangesTest {
 
     @Test
     @Tag("full")
+    void aFirstHostThatIsCreatedAgainGivesWayToTheOthers() throws Exception {
+        final List<Spawned> hosts = List.of(createClusterOfOne(), start(1, 0, 1, 2), start(2, 0, 1, 2));
+        hosts.subList(1, 3).forEach(host -> host.awaitErr("because the cluster does not list it"));
+        expect(0, "RESIZED", "server resize " + list(0, 1, 2));
+        final String ticket = call(1, "", "acquire orders --ttl 1h").out().strip();
+        call(1, "one\n", "write orders --ticket " + ticket);
+        for (final Spawned host : hosts) {
+            host.kill();
+            host.awaitExit();
+        }
+        FileTree.delete(dataOf(0));
+        final Spawned created = createClusterOfOne();
+
+        final List<Spawned> others = List.of(start(1, 0, 1, 2), start(2, 0, 1, 2));
+
+        assertEquals(2, created.awaitExit(), created.err());
+        assertTrue(created.err().contains("another cluster with this secret file lists this host"), created.err());
+        for (final Spawned host : others) {
+            awaitReady(host);
+        }
+        call(1, "", "renew " + ticket);
+        assertEquals("one\n", call(1, "", "read orders --all").out());
+    }
+
+    @Test
+    @Tag("full")
     void aHostThatIsShownAReplacementWhileItStartsServes() throws Exception {
         final List<Spawned> hosts = createClusterOfThree();
         final String ticket = call(0, "", "acquire orders --ttl 1h").out().strip();

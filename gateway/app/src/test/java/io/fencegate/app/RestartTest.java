@@ -164,6 +164,7 @@ class RestartTest {
         up.kill();
         up.awaitExit();
         IoUtil.delete(system().resolve("sequencer").toFile(), false);
+        NewSequencer.declare(system());
     }
 
     @Test

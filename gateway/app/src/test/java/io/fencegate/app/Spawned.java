@@ -51,6 +51,7 @@ final class Spawned implements AutoCloseable {
             final Map<String, String> variables,
             final String... args)
             throws IOException {
+        NewSequencer.declareFor(List.of(args));
         final List<String> command = new ArrayList<>(wrapper);
         command.addAll(jvm);
         command.addAll(List.of(args));

@@ -10,13 +10,16 @@ import io.fencegate.assembly.driver.DriverFiles;
 import io.fencegate.assembly.driver.Drivers;
 import io.fencegate.assembly.init.StartChecks;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.registry.SequencerRegistry;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.role.GatewayMembers;
 import io.fencegate.assembly.role.Gateways;
 import io.fencegate.assembly.role.LocalGateways;
+import io.fencegate.assembly.role.NodeGuard;
 import io.fencegate.assembly.role.OwnAddress;
+import io.fencegate.assembly.role.SequencerCreation;
 import io.fencegate.assembly.role.Sequencers;
 import io.fencegate.assembly.secret.Admissions;
 import io.fencegate.assembly.secret.SealKeyFile;
@@ -81,18 +84,21 @@ public final class Deployment {
     public ServerEndpoints startSequencer(final OptionalInt node) {
         // 1. Validate the cores, and find the seal keys and logins.
         final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
-        final Path state = DataDirectory.sequencer(directory);
         final SealKey.Source keys = sequencerKeys();
         final Admission admission = Admissions.ofSequencer(configuration, listener);
 
         // 2. Start the nodes, each with its own media driver.
         final String ingress;
         if (node.isEmpty()) {
-            ingress = Sequencers.launch(configuration, state, keys, admission, components);
+            final SequencerCreation creation = new SequencerCreation(directory);
+            final Path state = DataDirectory.sequencer(directory);
+            ingress = Sequencers.launch(
+                    configuration, state, keys, admission, () -> creation.require(configuration), components);
+            creation.complete();
         } else {
             final Configuration bound =
                     OwnAddress.awaitOfNode(configuration, Settings.SEQUENCER_MEMBERS, node.getAsInt(), components);
-            ingress = Sequencers.launchNode(bound, node.getAsInt(), state, keys, admission, components);
+            ingress = Sequencers.launchNode(bound, node.getAsInt(), directory, keys, admission, components);
         }
         Admissions.report(admission, listener);
 
@@ -105,9 +111,9 @@ public final class Deployment {
      * Starts a single gateway on the running media driver of the data directory.
      *
      * @param floor the operator's token floor, or {@link Floor#UNTOLD}
-     * @param checkWait how long to wait for the sequencer's registry before going on without it
+     * @param checkWait how long to wait for the sequencer's registry before going on without it; empty for no limit
      */
-    public ServerEndpoints startGateway(final Floor floor, final Duration checkWait) {
+    public ServerEndpoints startGateway(final Floor floor, final Optional<Duration> checkWait) {
         // 1. Validate the data directory and the cores, and find the media driver and the seal keys.
         PartitionDirectories.requireOneGateway(directory);
         if (Settings.isReplicated(configuration)) {
@@ -123,7 +129,7 @@ public final class Deployment {
         final Optional<SealKeyFile> keys = SealKeyFile.configured(configuration);
 
         // 2. Check the journal against the sequencer's registry.
-        final StartChecks checks = components.add(StartChecks.ofGateway(configuration, checkWait, listener));
+        final StartChecks checks = startChecks(OptionalInt.empty(), checkWait);
         final Floor checked = checks.beforeStart(configuration, directory, List.of(), floor);
 
         // 3. Start the gateway and its check-ins.
@@ -145,9 +151,9 @@ public final class Deployment {
      *
      * @param node its index in {@code gateway.members}
      * @param floor the operator's token floor, or {@link Floor#UNTOLD}
-     * @param checkWait how long to wait for the sequencer's registry before going on without it
+     * @param checkWait how long to wait for the sequencer's registry before going on without it; empty for no limit
      */
-    public ServerEndpoints startMember(final int node, final Floor floor, final Duration checkWait) {
+    public ServerEndpoints startMember(final int node, final Floor floor, final Optional<Duration> checkWait) {
         // 1. Validate the data directory, the member's address and the cores.
         PartitionDirectories.requireOneGateway(directory);
         final Configuration bound = OwnAddress.awaitOfNode(configuration, Settings.GATEWAY_MEMBERS, node, components);
@@ -155,10 +161,15 @@ public final class Deployment {
         final Optional<Pinning> pinning = Pinning.ofMember(configuration, node);
 
         // 2. Check the member against the sequencer's registry, and start it and its check-ins.
-        final StartChecks checks = components.add(StartChecks.ofGateway(configuration, checkWait, listener));
+        final NodeGuard guard = new NodeGuard(List.of(GatewayDirectory.member(directory, node)), NodeGuard.REFOUND);
+        if (SequencerRegistry.endpointsOf(configuration).isEmpty()) {
+            guard.awaitCurrent(configuration.get(Settings.GATEWAY_MEMBERS), node, "gateway", components);
+        }
+        final StartChecks checks = startChecks(OptionalInt.of(node), checkWait);
         final String channel = member.launch(
                 SealKeyFile.configured(configuration), floor, checks, Pinning.placement(pinning), components);
         checks.startReports();
+        guard.keepOriginal(components);
 
         // 3. Place the threads.
         pinning.map(Pinning::apply).ifPresent(listener::onNotice);
@@ -186,12 +197,7 @@ public final class Deployment {
 
         // 3. Start the sequencer, unless tokens are external.
         if (keys.isPresent()) {
-            final Admission admission = Admissions.ofSequencer(configuration, listener);
-            final Path state = DataDirectory.sequencer(directory);
-            final String ingress = Sequencers.launch(configuration, state, keys.get()::all, admission, components);
-            Sequencers.publishIpc(configuration, state, ingress, aeronDirectory, listener);
-            endpoints.with(Settings.CLIENT_SEQUENCER_ENDPOINTS, ingress);
-            Admissions.report(admission, listener);
+            endpoints.with(Settings.CLIENT_SEQUENCER_ENDPOINTS, launchOwnSequencer(keys.get(), floor, aeronDirectory));
         }
 
         // 4. Start the gateways, which check in with that sequencer.
@@ -218,6 +224,37 @@ public final class Deployment {
         // This is no client setting, so the endpoints file does not have it.
         listen.ifPresent(address -> endpoints.with(Settings.PROXY_LISTEN, address));
         return endpoints;
+    }
+
+    /** Starts the sequencer of {@code up}, and returns its ingress endpoints. */
+    private String launchOwnSequencer(final SealKeyFile keys, final Floor floor, final String aeronDirectory) {
+        final Admission admission = Admissions.ofSequencer(configuration, listener);
+        final Path state = DataDirectory.sequencer(directory);
+        final SequencerCreation creation = new SequencerCreation(directory);
+        if (floor.equals(Floor.NONE)) {
+            Sequencers.guardOfAll(state).acceptCopies();
+        }
+        final String ingress = Sequencers.launch(
+                configuration,
+                state,
+                keys::all,
+                admission,
+                () -> creation.requireUnlessFirst(configuration),
+                components);
+        creation.completeFirst();
+        Sequencers.publishIpc(configuration, state, ingress, aeronDirectory, listener);
+        Admissions.report(admission, listener);
+        return ingress;
+    }
+
+    /** Returns the checks of a gateway or member, once the sequencer can make them, or the operator's wait has passed. */
+    private StartChecks startChecks(final OptionalInt member, final Optional<Duration> checkWait) {
+        final StartChecks checks = components.add(
+                StartChecks.ofGateway(configuration, checkWait.orElse(StartChecks.WAIT_DEFAULT), listener));
+        if (checkWait.isEmpty()) {
+            checks.awaitSequencer(configuration, directory, member, components::checkDuringStartUp);
+        }
+        return checks;
     }
 
     private SealKey.Source sequencerKeys() {

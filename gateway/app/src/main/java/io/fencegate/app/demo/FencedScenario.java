@@ -34,7 +34,7 @@ final class FencedScenario {
         SealKeyFile.create(key);
         final String sealKey = Settings.SEAL_KEY_FILE.name() + "=" + key;
 
-        final ServerProcess sequencer = deployment.startServer("sequencer", "sequencer", "--set", sealKey);
+        final ServerProcess sequencer = deployment.startNewSequencer("--set", sealKey);
         report.step(
                 "sequencer", "started with 3 nodes, pid=" + sequencer.process().pid());
         final ServerProcess driver = deployment.startServer("driver", "driver");

@@ -103,8 +103,7 @@ final class ReplicatedScenario {
         launchMembers();
         // With this setting, a pinned sequencer and driver stay off the cores of all members.
         final String count = Settings.GATEWAY_NODES.name() + "=" + MEMBERS;
-        final ServerProcess sequencer =
-                deployment.startServer("sequencer", "sequencer", "--nodes", "1", "--set", sealKey, "--set", count);
+        final ServerProcess sequencer = deployment.startNewSequencer("--nodes", "1", "--set", sealKey, "--set", count);
         report.step("sequencer", "started, pid=" + sequencer.process().pid());
         final ServerProcess driver = deployment.startServer("driver", "driver", "--set", count);
         final List<ServerProcess> ready = awaitMembers();

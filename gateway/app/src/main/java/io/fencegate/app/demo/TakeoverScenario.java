@@ -82,8 +82,7 @@ final class TakeoverScenario {
         final Path key = DataDirectory.sealKey(deployment.directory());
         SealKeyFile.create(key);
         final String sealKey = Settings.SEAL_KEY_FILE.name() + "=" + key;
-        final ServerProcess sequencer =
-                deployment.startServer("sequencer", "sequencer", "--nodes", "1", "--set", sealKey);
+        final ServerProcess sequencer = deployment.startNewSequencer("--nodes", "1", "--set", sealKey);
         report.step("sequencer", "started, pid=" + sequencer.process().pid());
         final ServerProcess driver = deployment.startServer("driver", "driver");
         final ServerProcess gateway = deployment.startServer("gateway", "gateway", "--floor", "0", "--set", sealKey);

@@ -26,7 +26,7 @@ final class UnfencedScenario {
 
     void run() {
         report.title("The same two clients and lock service, but with storage that does not check tokens.");
-        final ServerProcess sequencer = deployment.startServer("sequencer", "sequencer");
+        final ServerProcess sequencer = deployment.startNewSequencer();
         final ServerProcess driver = deployment.startServer("driver", "driver");
         final Path file = deployment.directory().resolve(ScenarioSteps.RESOURCE + ".txt");
         final WorkerProcess storage = deployment.startWorker("storage", NaiveStorage.class, file.toString());

@@ -2,6 +2,7 @@ package io.fencegate.app.process;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.assembly.role.SequencerCreation;
 import io.fencegate.codecs.internal.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,6 +63,14 @@ public final class LocalDeployment implements AutoCloseable {
 
     public Path directory() {
         return directory;
+    }
+
+    /** Creates the sequencer, starts it with the given options, and waits until it is ready. */
+    public ServerProcess startNewSequencer(final String... options) {
+        new SequencerCreation(directory).request();
+        return startServer(
+                "sequencer",
+                Stream.concat(Stream.of("sequencer"), Stream.of(options)).toArray(String[]::new));
     }
 
     /** Starts a server with the given {@code fencegate} arguments, and waits until it is ready. */

@@ -1,7 +1,9 @@
 package io.fencegate.app.server;
 
 import io.fencegate.app.request.Durations;
+import io.fencegate.assembly.init.StartChecks;
 import java.time.Duration;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The {@code --check-wait} option: the wait for a response of the registry that is not essential. */
@@ -9,13 +11,16 @@ final class CheckWaitOption {
     @Option(
             names = "--check-wait",
             paramLabel = "TIME",
-            defaultValue = "5s",
             description =
                     "How long to wait for the sequencer's check for a rollback or a second gateway, before going on without it."
-                            + " Default: 5s.")
+                            + " Default: 5s, but no limit for a gateway that has checked in before.")
     private String text;
 
     Duration duration() {
-        return Durations.read("--check-wait", text, 1);
+        return given().orElse(StartChecks.WAIT_DEFAULT);
+    }
+
+    Optional<Duration> given() {
+        return Optional.ofNullable(text).map(time -> Durations.read("--check-wait", time, 1));
     }
 }

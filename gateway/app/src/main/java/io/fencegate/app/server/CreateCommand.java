@@ -65,14 +65,18 @@ public final class CreateCommand implements Callable<Integer> {
         }
         final Path directory = options.directory(terminal);
         new Creation(configuration, directory, 0).request();
-        terminal.print(
-                output.json()
-                        ? new JsonObject()
-                                .put("state", "REQUESTED")
-                                .put("dir", directory.toString())
-                                .toString()
-                        : NameText.printable("REQUESTED dir=" + directory));
+        terminal.print(requested(directory, output.json()));
         terminal.printNotice("the cluster forms once fencegate server runs on all its hosts");
         return ExitCode.DONE.code();
+    }
+
+    /** Returns the line that confirms a request. */
+    static String requested(final Path directory, final boolean isJson) {
+        return isJson
+                ? new JsonObject()
+                        .put("state", "REQUESTED")
+                        .put("dir", directory.toString())
+                        .toString()
+                : NameText.printable("REQUESTED dir=" + directory);
     }
 }

@@ -84,9 +84,9 @@ public final class GatewayCommand extends ServerCommand {
             final Configuration configuration, final Path directory, final Components components) {
         final Deployment deployment = new Deployment(configuration, directory, components);
         if (node == null) {
-            return deployment.startGateway(floor.floor(configuration), checkWait.duration());
+            return deployment.startGateway(floor.floor(configuration), checkWait.given());
         }
         final int index = node.index(configuration, Settings.GATEWAY_MEMBERS, terminal());
-        return deployment.startMember(index, floor.floor(configuration), checkWait.duration());
+        return deployment.startMember(index, floor.floor(configuration), checkWait.given());
     }
 }

@@ -28,10 +28,11 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Example, on the first of three machines:",
+            "  $ fencegate sequencer create    # only once",
             "  $ fencegate sequencer --node 0 --set sequencer.members=a:9000,b:9000,c:9000",
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, missing key,"
-                    + " not enough shared memory, or directory in use; 3 no leader elected;"
+                    + " not enough shared memory, directory in use, or its log was lost, copied or rolled back; 3 no leader elected;"
                     + " 4 a stored file is damaged; 5 internal error; 6 the cluster or the shared memory was lost,"
                     + " or the disk is full;"
                     + ServerCommand.FORCED_EXIT

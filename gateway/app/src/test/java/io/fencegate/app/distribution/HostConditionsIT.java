@@ -100,6 +100,7 @@ class HostConditionsIT {
         assumeTrue(Tool.exists("ip") && Files.exists(Path.of("/proc/net/if_inet6")), "SKIPPED: needs ip and IPv6");
         assertEquals("one\n", run("""
             ip link set lo up
+            fencegate sequencer create >/dev/null
             serve sequencer --node 0 --set 'sequencer.members=[::1]:9000'
             serve driver
             serve gateway --floor 0 --set 'gateway.udp.requests=[::1]:9100' --set 'gateway.udp.answers=[::1]:9101'

@@ -11,7 +11,6 @@ import io.fencegate.assembly.init.StartChecks;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.report.AssemblyException;
-import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.restore.RestoreInfoWriter;
 import io.fencegate.assembly.role.GatewayMembers;
 import io.fencegate.assembly.role.OwnAddress;
@@ -50,7 +49,6 @@ final class HostNodes implements AutoCloseable {
     private static final Duration CREATION_WAIT = Duration.ofMinutes(1);
 
     private static final long TASK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final HostSetup setup;
     private final Path directory;
@@ -176,7 +174,6 @@ final class HostNodes implements AutoCloseable {
 
         // 2. Start the sequencer node. A new cluster forms only if the operator has asked for it on the first host.
         final Creation creation = new Creation(settings, directory, node);
-        awaitCreationIfAlone(settings, creation);
         final Optional<SealKeyFile> keys = SealKeyFile.configured(settings);
         final Admission admission = Admissions.ofSequencer(settings, setup.listener());
         sequencer = Sequencers.startNode(
@@ -185,7 +182,7 @@ final class HostNodes implements AutoCloseable {
                 DataDirectory.sequencer(directory),
                 keys.<SealKey.Source>map(file -> file::all).orElseGet(SealKey.Source::of),
                 admission,
-                new Sequencers.Joining(creation, addresses.ofSequencer()),
+                new Sequencers.Joining(creation, addresses.ofSequencer(), true),
                 components);
 
         // 3. Do the work of init. Only the operator's request creates a journal, whatever clients have done so far.
@@ -217,23 +214,6 @@ final class HostNodes implements AutoCloseable {
     /** The JVM has run these servers before, and clients are waiting. */
     private static Configuration withoutWarmUp(final Configuration settings) {
         return settings.with(Map.of(Settings.GATEWAY_WARM_UP, "0"), "a resize");
-    }
-
-    /** A node that is its whole cluster asks no other, and so would take any empty directory for a new one. */
-    private void awaitCreationIfAlone(final Configuration settings, final Creation creation) {
-        String reported = "";
-        while (settings.get(Settings.SEQUENCER_MEMBERS).size() == 1 && !creation.isMember()) {
-            final String obstacle = creation.obstacle();
-            if (obstacle.isEmpty()) {
-                return;
-            }
-            if (!obstacle.equals(reported)) {
-                reported = obstacle;
-                setup.listener().onBackgroundEvent(Event.info("this host " + obstacle));
-            }
-            LockSupport.parkNanos(POLL_NS);
-            components.checkDuringStartUp();
-        }
     }
 
     private void initialize(final Site site, final Creation creation) {

@@ -10,6 +10,7 @@ import io.fencegate.assembly.control.Request;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureText;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -108,7 +109,7 @@ final class HostWatch implements AutoCloseable {
             synchronized (host) {
                 // A list that another host has shown meanwhile may name other hosts, and starts no servers.
                 if (own.equals(host.slot())) {
-                    return compare(own, states);
+                    return compare(own, states) || awaitRivals(own, states);
                 }
             }
         }
@@ -130,6 +131,40 @@ final class HostWatch implements AutoCloseable {
         return cluster == 0 && compareAsEmpty(own, lists, states.keySet().containsAll(ListFollower.othersOf(own)));
     }
 
+    /** Returns whether the host waits. A rival's sequencer would respond to its check-ins, and refuse its journal. */
+    private boolean awaitRivals(final HostSlot own, final Map<String, HostState> states) {
+        final List<String> rivals = showToRivals(own, states);
+        if (rivals.isEmpty() || host.nodes().isPresent()) {
+            return false;
+        }
+        follower.await("until another cluster stops serving at the address of one of its hosts: hosts="
+                + String.join(",", rivals));
+        return true;
+    }
+
+    /** Returns the listed hosts on which another cluster can serve. One that was created by mistake stops at the list. */
+    private List<String> showToRivals(final HostSlot own, final Map<String, HostState> states) {
+        final List<String> rivals = ListFollower.othersOf(own).stream()
+                .filter(other -> states.containsKey(other) && isRival(own.list(), states.get(other)))
+                .toList();
+        rivals.forEach(rival -> client.start(rival, Request.FOLLOW, Message.EMPTY.with(own.list())));
+        return rivals;
+    }
+
+    private static boolean isRival(final HostList own, final HostState other) {
+        return own.cluster() != 0
+                && other.hasCluster()
+                && other.list().cluster() != own.cluster()
+                && (other.list().members().size() == 1 || other.status() == HostState.Status.READY);
+    }
+
+    private boolean isMissingPeer() {
+        return host.nodes()
+                .flatMap(HostNodes::sequencer)
+                .filter(node -> node.counters().featureLevelOfAll() == FeatureLevel.INITIAL)
+                .isPresent();
+    }
+
     private List<String> hostsToAsk(final HostSlot own) {
         return Stream.of(
                         own.list().members().stream(),
@@ -143,7 +178,13 @@ final class HostWatch implements AutoCloseable {
 
     private void showList() {
         final HostSlot own = host.slot();
-        if (own.list().order() == 0 || own.list().cluster() == 0) {
+        if (own.list().cluster() == 0) {
+            return;
+        }
+        if (own.list().order() == 0) {
+            if (isMissingPeer()) {
+                showToRivals(own, client.statesOf(ListFollower.othersOf(own)));
+            }
             return;
         }
         // No host is waited for, so a dead one delays no other.

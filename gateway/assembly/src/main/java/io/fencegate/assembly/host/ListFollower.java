@@ -7,9 +7,14 @@ import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.control.HostState;
 import io.fencegate.assembly.control.Message;
 import io.fencegate.assembly.control.Request;
+import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.registry.StoredJournal;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.assembly.role.NodeGuard;
+import io.fencegate.replica.MemberConfig;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +51,7 @@ final class ListFollower {
             final HostSlot own = host.slot();
             final boolean hasLog = own.list().cluster() != 0;
             if (hasLog && own.list().cluster() != list.cluster()) {
+                stopIfCreatedInPlaceOf(own, list);
                 throw new AssemblyException(FailureKind.REFUSED, "has the data of another cluster");
             }
             if (host.removal().isPresent() || hasLog && own.list().epoch() > list.epoch()) {
@@ -100,6 +106,27 @@ final class ListFollower {
     static String toBeAdded(final HostList list) {
         return "for fencegate server resize or server replace, because the cluster does not list it: members="
                 + list.membersText();
+    }
+
+    /**
+     * A cluster lists only hosts that have been its members. So this host has lost that directory, and was then declared
+     * new. Alone, it had nobody to ask. A restored host is the other cluster's successor, and stays.
+     */
+    private void stopIfCreatedInPlaceOf(final HostSlot own, final HostList list) {
+        if (own.list().order() > 0 || own.list().members().size() > 1 || list.slotOf(own.address()) < 0) {
+            return;
+        }
+        final Path directory = resize.directory();
+        final StoredJournal journal = StoredJournal.in(MemberConfig.journalOf(GatewayDirectory.member(directory, 0)));
+        if (journal.exists() && journal.storedFloor() > 0) {
+            return;
+        }
+        final NodeGuard guard = new NodeGuard(
+                List.of(new HostFiles(directory).sequencerNode(0)),
+                "move " + directory + " away, and start this host empty, without server create");
+        final AssemblyException refusal =
+                guard.condemn("another cluster with this secret file lists this host: members=" + list.membersText());
+        host.listener().onFatalFailure(refusal.kind(), refusal.getMessage(), null);
     }
 
     private void followReplacement(final HostSlot own, final HostList list) {

@@ -17,7 +17,9 @@ import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Refusal;
 import io.fencegate.core.checkin.Server;
 import io.fencegate.core.registry.BoundFloor;
+import io.fencegate.core.registry.CheckIn;
 import io.fencegate.journal.Floor;
+import io.fencegate.journal.JournalIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +36,9 @@ import java.util.function.LongSupplier;
  * <p>Runs on the main thread.
  */
 public final class StartChecks implements ServerChecks, AutoCloseable {
+    /** For a response of the registry that is not essential. */
+    public static final Duration WAIT_DEFAULT = Duration.ofSeconds(5);
+
     private static final Duration WAIT_OF_UP = Duration.ofSeconds(10);
 
     private final SequencerRegistry registry;
@@ -109,6 +114,37 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
     @Override
     public Configuration withSequencer(final Configuration configuration) {
         return starter == Site.Starter.UP ? withSequencer(configuration, endpoints) : configuration;
+    }
+
+    /**
+     * Waits without limit for the sequencer, if the directory has checked in before. Only the sequencer knows whether
+     * it has been rolled back or replaced since.
+     *
+     * @param whileWaiting may throw to end the wait
+     */
+    public void awaitSequencer(
+            final Configuration configuration,
+            final Path directory,
+            final OptionalInt member,
+            final Runnable whileWaiting) {
+        final Site site = siteOf(configuration, directory, member);
+        final CheckInState stored = site.checkIns().read();
+        if (endpoints.isEmpty() || stored.confirmed().isNone() || stored.refusal() != null) {
+            return;
+        }
+        while (!respondsTo(CheckIn.look(site.entryOf(new JournalIdentity(0, 0))))) {
+            whileWaiting.run();
+        }
+    }
+
+    /** A refused login is a response, which the check itself reports. */
+    private boolean respondsTo(final CheckIn request) {
+        try {
+            registry.checkIn(request, wait);
+            return true;
+        } catch (final AssemblyException failed) {
+            return failed.kind() != FailureKind.UNREACHABLE;
+        }
     }
 
     @Override

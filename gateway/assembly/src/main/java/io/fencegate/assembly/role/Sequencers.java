@@ -3,6 +3,7 @@ package io.fencegate.assembly.role;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.driver.DriverFiles;
 import io.fencegate.assembly.driver.SharedMemory;
 import io.fencegate.assembly.driver.UnusedCounters;
@@ -30,6 +31,7 @@ import io.fencegate.sequencer.SequencerInUseException;
 import io.fencegate.sequencer.SequencerNode;
 import io.fencegate.sequencer.SequencerTimings;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
+import io.fencegate.sequencer.counters.RollbackEvidence;
 import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.ServiceWarmUp;
@@ -61,6 +63,7 @@ import java.util.stream.IntStream;
 public final class Sequencers {
     private static final long LEADER_TIMEOUT_MS = 60_000;
     private static final long READY_POLL_MS = 10;
+    private static final long CREATION_POLL_MS = 100;
     private static final long FIREWALL_HINT_MS = 60_000;
 
     private Sequencers() {}
@@ -70,15 +73,17 @@ public final class Sequencers {
      *
      * @param directory the sequencer's directory, whose existing state is recovered
      * @param keys the seal keys
+     * @param requireLog throws if the directory has no log, and may not begin one
      * @return the ingress endpoints for clients
-     * @throws AssemblyException INVALID if the directory is in use or has a different number of nodes; DAMAGED if a
-     *     file is damaged; UNREACHABLE if no leader is elected
+     * @throws AssemblyException INVALID if the directory is in use, is an earlier state, or has a different number of
+     *     nodes; DAMAGED if a file is damaged; UNREACHABLE if no leader is elected
      */
     public static String launch(
             final Configuration configuration,
             final Path directory,
             final SealKey.Source keys,
             final Admission admission,
+            final Runnable requireLog,
             final Components components) {
         OwnAddress.warnIfIgnored(configuration, "the sequencer's nodes", components.listener());
         final List<MemberEndpoints> members = localMembers(configuration, components);
@@ -98,12 +103,20 @@ public final class Sequencers {
         startWarmUp(configuration);
         try {
             SequencerSize.requireSame(directory, nodes);
+            requireLog.run();
+            final NodeGuard guard = guardOfAll(directory);
+            guard.requireCurrent();
             final List<SequencerConfig> configs =
                     configs(configuration, members, directory, aeronDirectory, keys, admission);
             final SequencerCluster cluster = components.add(SequencerCluster.launchRepairing(
                     configs, repair(configuration), new Listener(components.listener())));
             for (final SequencerNode node : cluster.nodes()) {
                 DriverFiles.watchOwn(nodeDirectories.get(node.memberId()), node::isRunning, components);
+            }
+            guard.keepOriginal(components);
+            // Without syncs, power loss takes the end of the log, and the operator has accepted that.
+            if (configuration.get(Settings.SEQUENCER_DURABILITY) == Durability.DISK) {
+                guard.stopAt(() -> evidenceOf(cluster.nodes().get(0), false), components);
             }
             awaitLeader(cluster, components);
             return cluster.ingressEndpoints();
@@ -117,6 +130,16 @@ public final class Sequencers {
             throw new AssemblyException(
                     FailureKind.INVALID, "cannot use the sequencer directory: " + invalid.getMessage());
         }
+    }
+
+    /** Returns the guard of a sequencer whose nodes all run in this process. */
+    public static NodeGuard guardOfAll(final Path directory) {
+        return new NodeGuard(NodeGuard.nodesIn(directory), NodeGuard.REBUILD);
+    }
+
+    /** A sequencer that runs by itself may be created again beside its gateways, whose check-ins raise its tokens. */
+    private static Optional<RollbackEvidence> evidenceOf(final SequencerNode node, final boolean isHost) {
+        return node.counters().rollbackEvidence().filter(evidence -> isHost || evidence.isAfterElection());
     }
 
     /**
@@ -173,7 +196,7 @@ public final class Sequencers {
      * Starts one node of a sequencer whose other nodes run elsewhere, and waits until it is ready.
      *
      * @param node this node's index in {@code sequencer.members}
-     * @param directory the sequencer's directory, which contains the node's
+     * @param directory the data directory
      * @param keys the seal keys
      * @return the ingress endpoints for clients
      * @throws AssemblyException INVALID if {@code sequencer.members} is not set or the directory is in use; DAMAGED if
@@ -186,17 +209,13 @@ public final class Sequencers {
             final SealKey.Source keys,
             final Admission admission,
             final Components components) {
+        final SequencerCreation creation = new SequencerCreation(directory);
+        final Joining joining =
+                new Joining(() -> node == 0 ? creation.obstacle(configuration) : "", Topology.FIXED, false);
+        final Path state = DataDirectory.sequencer(directory);
         awaitReady(
-                startNode(
-                        configuration,
-                        node,
-                        directory,
-                        keys,
-                        admission,
-                        new Joining(() -> "", Topology.FIXED),
-                        components),
-                configuration,
-                components);
+                startNode(configuration, node, state, keys, admission, joining, components), configuration, components);
+        creation.complete();
         return MemberEndpoints.ingressEndpoints(members(configuration));
     }
 
@@ -205,10 +224,11 @@ public final class Sequencers {
      *
      * @param bootstrapObstacle returns why no new cluster may form now, or an empty string
      * @param topology the cluster's epoch and current addresses
+     * @param isHost whether the node is part of {@code fencegate server}
      */
-    public record Joining(Supplier<String> bootstrapObstacle, Topology topology) {}
+    public record Joining(Supplier<String> bootstrapObstacle, Topology topology, boolean isHost) {}
 
-    /** Like {@link #launchNode}, but does not wait. */
+    /** Like {@link #launchNode}, but takes the sequencer's directory, and waits only until the node may start. */
     public static SequencerNode startNode(
             final Configuration configuration,
             final int node,
@@ -222,10 +242,16 @@ public final class Sequencers {
         requirePorts(members, node, configuration.get(Settings.BIND_ADDRESS), "");
         final Path aeronDirectory = SharedMemory.of(configuration).deployedNode(directory, node);
         SharedMemory.require(List.of(aeronDirectory));
+        final Path own = directory.resolve("node" + node);
+        final NodeGuard guard = new NodeGuard(List.of(own), joining.isHost() ? NodeGuard.RESTORE : NodeGuard.REBUILD);
+        guard.awaitCurrent(configuration.get(Settings.SEQUENCER_MEMBERS), node, "sequencer", components);
+        if (members.size() == 1) {
+            awaitCreation(own, joining, components);
+        }
         startWarmUp(configuration);
         try {
             final SequencerNode launched = components.add(SequencerNode.launch(
-                    SequencerConfig.deployed(node, members, directory.resolve("node" + node), aeronDirectory, keys)
+                    SequencerConfig.deployed(node, members, own, aeronDirectory, keys)
                             .withAdmission(admission)
                             .withTimings(SequencerTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT)))
                             .withUpkeep(maintenance(configuration))
@@ -241,6 +267,8 @@ public final class Sequencers {
                     joining.topology(),
                     new Listener(components.listener())));
             DriverFiles.watchOwn(aeronDirectory, launched::isRunning, components);
+            guard.keepOriginal(components);
+            guard.stopAt(() -> evidenceOf(launched, joining.isHost()), components);
             return launched;
         } catch (final DamagedFileException damaged) {
             throw new AssemblyException(FailureKind.DAMAGED, damaged.getMessage());
@@ -252,6 +280,23 @@ public final class Sequencers {
             throw new AssemblyException(
                     FailureKind.INVALID,
                     "invalid sequencer configuration: " + invalid.getMessage() + "; see sequencer.members and --node");
+        }
+    }
+
+    /** A node that is its whole cluster asks no other, and so would take any empty directory for a new one. */
+    private static void awaitCreation(final Path node, final Joining joining, final Components components) {
+        String reported = "";
+        while (!NodeGuard.hasLog(node)) {
+            final String obstacle = joining.bootstrapObstacle().get();
+            if (obstacle.isEmpty()) {
+                return;
+            }
+            if (!obstacle.equals(reported)) {
+                reported = obstacle;
+                components.listener().onBackgroundEvent(Event.info("this host " + obstacle));
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CREATION_POLL_MS));
+            components.checkDuringStartUp();
         }
     }
 

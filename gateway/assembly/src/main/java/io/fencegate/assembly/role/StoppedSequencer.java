@@ -61,6 +61,7 @@ public final class StoppedSequencer {
                 DataDirectory.sequencer(directory),
                 keys::all,
                 Admissions.ofSequencer(configuration, components.listener()),
+                () -> {},
                 components);
         return configuration.with(
                 Map.of(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints, Settings.CLIENT_AERON_DIRECTORY, ""),

@@ -63,10 +63,7 @@ final class SequencerSteps {
         return wasWithheld;
     }
 
-    /**
-     * The sequencer's directory comes back after a restart or a rebuild. Nothing protects the leases that it lacks, so
-     * none is held until the gateway has raised its tokens.
-     */
+    /** The sequencer's directory comes back after a restart or a rebuild. It must stop, and is then rebuilt. */
     void rollBack() {
         partition.pauseLoad();
         probe.awaitNoLeases();
@@ -80,7 +77,8 @@ final class SequencerSteps {
         final Grant fenced = partition.fenceAndReport();
         sequencer.stop(random.nextBoolean());
         snapshot.rollBack(random.nextBoolean());
-        sequencer.start();
+        sequencer.awaitRefusal();
+        sequencer.rebuild(TTL);
         probe.awaitTokenAbove(fenced);
         partition.awaitReported();
     }

@@ -1,5 +1,6 @@
 package io.fencegate.verification.combined;
 
+import io.fencegate.app.cli.ExitCode;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.verification.combined.client.Logins;
 import io.fencegate.verification.harness.Shell;
@@ -45,10 +46,21 @@ final class SharedSequencer {
     }
 
     private synchronized void start(final List<String> options) {
+        launch(options);
+        deployment.await("the sequencer to be ready", node::isReady);
+    }
+
+    private void launch(final List<String> options) {
         final List<String> all = new ArrayList<>(options);
         all.add("--set=" + Settings.SEQUENCER_CREDENTIALS_FILE.name() + "=" + new Logins(deployment).credentials());
         node = deployment.startSequencer(all);
-        deployment.await("the sequencer to be ready", node::isReady);
+    }
+
+    /** Starts it on an earlier state of its directory, and waits until it has found that out and exited. */
+    synchronized void awaitRefusal() {
+        launch(List.of());
+        node.tolerate(ExitCode.USAGE);
+        deployment.await("the sequencer to refuse its directory", node::isDown);
     }
 
     /** Stops it with SIGTERM or SIGKILL. */

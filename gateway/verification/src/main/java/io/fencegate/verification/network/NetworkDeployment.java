@@ -3,6 +3,7 @@ package io.fencegate.verification.network;
 import io.aeron.CncFileDescriptor;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.role.SequencerCreation;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.Shell;
@@ -128,6 +129,9 @@ final class NetworkDeployment {
         command.addAll(directories(name));
         command.addAll(options);
         final Disk disk = new Disk(ROOT.resolve(name), platform.images());
+        if (service == Service.SEQUENCER && host == 0) {
+            new SequencerCreation(disk.root()).request();
+        }
         final Path directory = disk.root().resolve(service + "/node" + host);
         return supervisor().add(new Member(host, disk, directory, deployment.logs(), command, List.of()));
     }

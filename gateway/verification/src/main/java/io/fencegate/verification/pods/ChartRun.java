@@ -141,7 +141,7 @@ final class ChartRun {
         cluster.apply(context.chart().manifests());
         sequencer = cluster.workload(Chart.SEQUENCER);
         gateway = cluster.workload(Chart.GATEWAY);
-        startLoad();
+        createAndLoad("sequencer");
     }
 
     private void installServers() {
@@ -149,11 +149,15 @@ final class ChartRun {
         cluster.apply(context.chart().serverManifests());
         sequencer = cluster.workload(Chart.SERVER);
         gateway = sequencer;
+        createAndLoad("server");
+    }
+
+    private void createAndLoad(final String role) {
         scrapeUntil(
                 "the first pod to wait for the creation",
                 () -> !sequencer.pods().isEmpty()
                         && !sequencer.pod(0).get("metrics", "/health/live").isEmpty());
-        exec("fencegate server create");
+        exec("fencegate " + role + " create");
         startLoad();
     }
 

@@ -85,7 +85,13 @@ final class ComposeIT {
     void theServicesGoFromEmptyVolumesToServingWithLoginsAndTls() throws Exception {
         resolve("compose.yaml");
         final Image image = createAll();
-        start(List.copyOf(containers.keySet()));
+        for (final String name : containers.keySet()) {
+            launch(name);
+        }
+        Await.slowlyUntil(
+                () -> servers.get(operator).toString().contains("fencegate sequencer create"), servers::toString);
+        exec(operator, List.of("fencegate", "sequencer", "create")).succeed();
+        start(List.of());
         for (final String name : List.of("sequencer-1", "gateway-1", "proxy")) {
             final List<String> test = services.get(name).at("healthcheck.test").texts();
             Await.slowlyUntil(() -> exec(name, test.subList(1, test.size())).exitCode() == 0, servers::toString);

@@ -1,0 +1,229 @@
+package io.fencegate.assembly.role;
+
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.report.AssemblyException;
+import io.fencegate.assembly.report.Event;
+import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.assembly.report.FailureText;
+import io.fencegate.client.connection.address.HostPort;
+import io.fencegate.client.connection.address.StatusQuery;
+import io.fencegate.client.connection.address.StatusReport;
+import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.cluster.membership.DirectoryState;
+import io.fencegate.cluster.membership.Membership;
+import io.fencegate.codecs.internal.SyncedFile;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.startup.WriterOrigin;
+import io.fencegate.sequencer.counters.RollbackEvidence;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Keeps Raft nodes from serving an earlier state when no peer is left to notice it. Methods throw
+ * {@link AssemblyException}.
+ *
+ * <pre>
+ *   NODE/writer.origin   a {@link WriterOrigin}, by which a copy is recognised; a directory without it is no copy
+ *   NODE/state.lost      the proof that the node lacks a part of its cluster's history
+ * </pre>
+ *
+ * <p>One thread at a time, except for {@link #condemn}.
+ */
+public final class NodeGuard {
+    /** What the operator of a {@code fencegate server} does about an earlier state. */
+    public static final String RESTORE = "stop all hosts, and restore the cluster from the newest backup or directory:"
+            + " see \"Restore a cluster\" in docs/operate/recovery.md";
+
+    /** The same for a sequencer that runs by itself. */
+    public static final String REBUILD = "see \"Rebuild the sequencer\" in docs/reference/role-procedures.md";
+
+    /** The same for the members of a gateway that runs by itself. */
+    public static final String REFOUND =
+            "see \"Recover from the loss of a majority\" in docs/reference/role-procedures.md";
+
+    private static final String LOST = "state.lost";
+    private static final int NODES_MAX = 5;
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final long startedMs = System.currentTimeMillis();
+    private final List<Path> nodes;
+    private final String remedy;
+    private long checks;
+
+    /**
+     * Guards the nodes that one process runs.
+     *
+     * @param nodes their directories
+     * @param remedy what the operator does if they are an earlier state
+     */
+    public NodeGuard(final List<Path> nodes, final String remedy) {
+        this.nodes = nodes;
+        this.remedy = remedy;
+    }
+
+    /** Returns the directories that nodes can have in a role's directory. */
+    public static List<Path> nodesIn(final Path role) {
+        return IntStream.range(0, NODES_MAX)
+                .mapToObj(node -> role.resolve("node" + node))
+                .toList();
+    }
+
+    /** Returns whether a node has a log, or files that its start will report as damaged. */
+    static boolean hasLog(final Path node) {
+        try {
+            final Membership membership = Membership.read(node.resolve("cluster"));
+            return membership == null
+                    ? Files.exists(node.resolve("archive"))
+                    : membership.state() != DirectoryState.EMPTY;
+        } catch (final CorruptFileException | UncheckedIOException reportedByTheNode) {
+            return true;
+        }
+    }
+
+    /** Throws unless the nodes, which are a whole cluster, may start. Originals find out about a minority of copies. */
+    public void requireCurrent() {
+        requireNoProof();
+        final List<Path> copies = copies();
+        if (2 * copies.size() > nodes.stream().filter(NodeGuard::hasLog).count()) {
+            throw new AssemblyException(FailureKind.INVALID, copyText(copies, ""));
+        }
+    }
+
+    /**
+     * Returns once the guard's only node may start. A copy waits until another member is ready. That takes a majority
+     * which does without the copy, and which finds out whether it is an earlier state.
+     *
+     * @param role that of the members, as their status ports name it
+     */
+    public void awaitCurrent(
+            final List<String> members, final int node, final String role, final Components components) {
+        if (members.size() == 1) {
+            requireCurrent();
+            return;
+        }
+        requireNoProof();
+        if (copies().isEmpty()) {
+            return;
+        }
+        components
+                .listener()
+                .onBackgroundEvent(Event.warning(copyText(nodes, " It starts once a majority serves without it.")));
+        while (!copies().isEmpty()
+                && IntStream.range(0, members.size())
+                        .noneMatch(other -> other != node && isReady(members.get(other), role))) {
+            LockSupport.parkNanos(POLL_NS);
+            components.checkDuringStartUp();
+        }
+    }
+
+    /** Takes the operator's word that copies lack nothing. */
+    public void acceptCopies() {
+        copies().forEach(node -> originOf(node).renew());
+    }
+
+    /** Makes the directories originals, and every earlier state of them a copy: now, once a minute, and at the end. */
+    public void keepOriginal(final Components components) {
+        for (final Path node : nodes) {
+            if (Files.isDirectory(node)) {
+                final WriterOrigin origin = originOf(node);
+                origin.renew();
+                components.<AutoCloseable>add(origin::renew);
+                components.addTask(() -> origin.renewPeriodically(System.nanoTime(), ++checks));
+            }
+        }
+    }
+
+    /** Stops the process for good at evidence from this run. The operator has dealt with what a replay finds. */
+    public void stopAt(final Supplier<Optional<RollbackEvidence>> evidence, final Components components) {
+        components.addTask(() -> evidence.get()
+                .filter(found -> found.timestampMs() >= startedMs)
+                .ifPresent(found -> {
+                    throw condemn(found.finding());
+                }));
+    }
+
+    /** Stores a proof that the nodes lack a part of their history, and returns the error with which they stop. */
+    public AssemblyException condemn(final String finding) {
+        final String proof = finding + ". It would repeat tokens and grant held locks, so " + remedy;
+        try {
+            for (final Path node : nodes) {
+                if (Files.isDirectory(node)) {
+                    SyncedFile.replace(node.resolve(LOST), proof);
+                }
+            }
+        } catch (final IOException unwritable) {
+            return lost(proof + " (this could not be stored: " + FailureText.describe(unwritable) + ")");
+        }
+        return lost(proof);
+    }
+
+    private void requireNoProof() {
+        for (final Path file : proofs()) {
+            try {
+                throw lost(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+            } catch (final IOException unreadable) {
+                throw lost(FailureText.describe(unreadable));
+            }
+        }
+    }
+
+    private AssemblyException lost(final String proof) {
+        return new AssemblyException(
+                FailureKind.INVALID,
+                "this directory was rolled back, or created in the place of a lost one: " + proof
+                        + ". If no earlier holder or write matters, as in a test, run: rm " + textOf(proofs()));
+    }
+
+    private List<Path> proofs() {
+        return nodes.stream()
+                .map(node -> node.resolve(LOST))
+                .filter(Files::exists)
+                .toList();
+    }
+
+    private List<Path> copies() {
+        return nodes.stream()
+                .filter(node -> Files.exists(originFile(node)) && hasLog(node))
+                .filter(node -> !originOf(node).isOriginal())
+                .toList();
+    }
+
+    private String copyText(final List<Path> copies, final String wait) {
+        return "this directory is a copy, and may lack later leases and writes: dir=" + copies.get(0) + "." + wait
+                + " If it was only moved, and the original has not run since, delete the original and run: rm "
+                + textOf(copies.stream().map(NodeGuard::originFile).toList()) + ". Otherwise " + remedy;
+    }
+
+    private static boolean isReady(final String member, final String role) {
+        return StatusQuery.start(HostPort.parse("member", member, 0), QUERY_TIMEOUT)
+                .thenApply(StatusReport::servers)
+                .exceptionally(down -> List.of())
+                .join()
+                .stream()
+                .anyMatch(server -> role.equals(server.get("role")) && "READY".equals(server.get("state")));
+    }
+
+    private static WriterOrigin originOf(final Path node) {
+        return WriterOrigin.of(new JournalDirectory(node));
+    }
+
+    private static Path originFile(final Path node) {
+        return new JournalDirectory(node).writerOrigin();
+    }
+
+    private static String textOf(final List<Path> files) {
+        return files.stream().map(Path::toString).collect(Collectors.joining(" "));
+    }
+}

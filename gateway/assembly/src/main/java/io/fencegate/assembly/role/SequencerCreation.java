@@ -1,0 +1,99 @@
+package io.fencegate.assembly.role;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.report.AssemblyException;
+import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.codecs.internal.SyncedFile;
+import io.fencegate.journal.disk.JournalDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The operator's request for a new sequencer that runs without {@code fencegate server}. It is the file
+ * {@code sequencer/create.requested} in the data directory of node 0. A sequencer needs all its nodes to form, so empty
+ * directories never pass for a new one. A grant delay takes the place of the request.
+ *
+ * <p>Thread-safe.
+ *
+ * @param directory the data directory
+ */
+public record SequencerCreation(Path directory) {
+    private static final String REQUEST = "create.requested";
+
+    /** {@code up} needs no request for its first sequencer, and leaves this file in the data directory. */
+    private static final String BEGUN = "sequencer.begun";
+
+    /**
+     * Stores the request. The node may be running.
+     *
+     * @throws AssemblyException REFUSED if the directory has a sequencer; INVALID if it is unusable
+     */
+    public void request() {
+        if (hasLog()) {
+            throw new AssemblyException(
+                    FailureKind.REFUSED,
+                    "this directory already has a sequencer: dir=" + directory + "; a sequencer is created only once");
+        }
+        DataDirectory.requireNoBackup(directory);
+        try {
+            new JournalDirectory(state()).make();
+        } catch (final IOException unusable) {
+            throw DataDirectory.unusable(directory, unusable);
+        }
+        DataDirectory.mark(state(), REQUEST);
+    }
+
+    /** Returns whether any node in the directory has a log. */
+    public boolean hasLog() {
+        return NodeGuard.nodesIn(state()).stream().anyMatch(NodeGuard::hasLog);
+    }
+
+    /** Returns why no new sequencer may form now, as the end of a sentence about node 0, or an empty string. */
+    public String obstacle(final Configuration configuration) {
+        if (configuration.get(Settings.SEQUENCER_GRANT_DELAY) > 0 || Files.exists(state().resolve(REQUEST))) {
+            return "";
+        }
+        return "has no log. If this sequencer is new, run: fencegate sequencer create --dir " + directory
+                + ". Otherwise check that its volume is mounted, and start any other nodes. If the log is lost, holders"
+                + " may still work: see \"Rebuild the sequencer\" in docs/reference/role-procedures.md";
+    }
+
+    /** Throws INVALID if the nodes, which all run in this process, have no log and may not begin one. */
+    public void require(final Configuration configuration) {
+        final String obstacle = hasLog() ? "" : obstacle(configuration);
+        if (!obstacle.isEmpty()) {
+            throw new AssemblyException(FailureKind.INVALID, "the sequencer " + obstacle);
+        }
+    }
+
+    /** Like {@link #require}, but lets the first sequencer of a directory begin. */
+    public void requireUnlessFirst(final Configuration configuration) {
+        if (Files.exists(directory.resolve(BEGUN))) {
+            require(configuration);
+        }
+    }
+
+    /** Records for {@link #requireUnlessFirst} that the directory has had a sequencer, and removes the request. */
+    public void completeFirst() {
+        DataDirectory.mark(directory, BEGUN);
+        complete();
+    }
+
+    /** Removes the request, once the sequencer has formed. */
+    public void complete() {
+        try {
+            if (Files.deleteIfExists(state().resolve(REQUEST))) {
+                SyncedFile.sync(state());
+            }
+        } catch (final IOException unusable) {
+            throw DataDirectory.unusable(directory, unusable);
+        }
+    }
+
+    private Path state() {
+        return DataDirectory.sequencer(directory);
+    }
+}
