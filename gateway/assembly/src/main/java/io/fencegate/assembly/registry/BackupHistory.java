@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Internal: what a series of backups knows about the tokens after one of them. A file that cannot be used causes only a
- * warning, because a restore must work from a read-only or partly damaged series.
+ * Internal: what a series of backups knows about the tokens after one of them. A file that cannot be used is left
+ * out, because a restore must work from a read-only or partly damaged series.
  *
  * <p>Runs on the main thread.
  */
@@ -37,18 +37,12 @@ public final class BackupHistory {
 
     /** Records a restore's floor in every backup of the series, since the next attempt may choose another. */
     public void record(final long floor) {
-        IOException failure = null;
         for (final Path each : series()) {
             try {
                 RestoreRecord.raise(each, floor);
-            } catch (final IOException unwritable) {
-                failure = unwritable;
+            } catch (final IOException readOnly) {
+                // The next restore is above this one by the clock. The record only helps if that is set back.
             }
-        }
-        if (failure != null) {
-            notices.accept("warning: cannot record this restore beside the backup: reason="
-                    + FailureText.describe(failure) + "; make a new backup soon, because restoring this one again"
-                    + " without this sequencer may grant the same tokens again");
         }
     }
 

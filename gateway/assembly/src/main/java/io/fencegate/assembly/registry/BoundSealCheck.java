@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Asks the sequencer's status ports whether its nodes bind seals to a floor. The feature level does not show that. A
- * node that does not respond is no obstacle, because a recovery must work while hosts are down.
+ * Asks the sequencer's status ports whether its nodes can use a floor from the clock. The commands cannot
+ * see the feature level. A node that does not respond is no obstacle, because a recovery must work while hosts are down.
  *
  * <p>One thread, and one use.
  */
@@ -54,7 +54,7 @@ final class BoundSealCheck {
                 .anyMatch(report -> report != null && report.process().containsKey("featureLevelHeld"))) {
             throw new AssemblyException(
                     FailureKind.REFUSED,
-                    "this journal needs a token floor that seals are bound to, which an earlier release cannot use;"
+                    "this journal needs a token floor from the clock, which an earlier release cannot use;"
                             + " restart the sequencer's nodes without sequencer.feature.level, and run this command again");
         }
         final List<String> outdated = reports.keySet().stream()
@@ -64,8 +64,8 @@ final class BoundSealCheck {
         if (!outdated.isEmpty()) {
             throw new AssemblyException(
                     FailureKind.REFUSED,
-                    "this journal needs a token floor that seals are bound to, but sequencer nodes run an earlier"
-                            + " release, whose tickets would all get BAD_SEAL: nodes=" + String.join(",", outdated)
+                    "this journal needs a token floor from the clock, but sequencer nodes run an earlier"
+                            + " release, whose tickets would all be refused: nodes=" + String.join(",", outdated)
                             + "; upgrade them, and run this command again");
         }
     }
@@ -78,7 +78,7 @@ final class BoundSealCheck {
 
     private boolean isOutdated(final HostPort node) {
         final StatusReport report = reports.get(node).join();
-        return report != null && !report.process().containsKey("boundFloors");
+        return report != null && !"clock".equals(report.process().get("boundFloors"));
     }
 
     private static List<HostPort> nodesOf(final String endpoints) {

@@ -24,6 +24,7 @@ import io.fencegate.journal.Floor;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -43,11 +44,7 @@ public final class NewFloor {
                     + " or pass --floor: 0 if no fence can be missing, or else a token above all that were issued";
 
     private static final String ESTIMATE =
-            "warning: no sequencer has a record of this journal's newest tokens, so its" + " floor is an estimate. ";
-    private static final String BOUND = "The gateway will refuse every earlier ticket. If SQL tables, files or other"
-            + " stores check tokens, run fencegate raise-floor with the highest token in them";
-    private static final String UNBOUND = "If this backup was restored before, or the sequencer was rebuilt or rolled"
-            + " back more than three times since, use a new seal key, so that no earlier ticket is accepted";
+            "no sequencer has a record of this journal's newest tokens, so its floor is an estimate from this host's clock";
 
     private static final Duration WAIT = Duration.ofSeconds(10);
     private static final int LEVEL_TRIES_MAX = 8;
@@ -87,7 +84,7 @@ public final class NewFloor {
     public static Floor withoutSequencer(final Path journal, final AssemblyListener listener) {
         final StoredJournal stored = StoredJournal.in(journal);
         final FloorEvidence evidence = evidenceOfBackup(stored, journal, listener);
-        listener.onNotice(ESTIMATE + BOUND);
+        listener.onNotice(ESTIMATE);
         return boundAbove(evidence);
     }
 
@@ -103,6 +100,7 @@ public final class NewFloor {
     }
 
     private static Floor boundAbove(final FloorEvidence evidence) {
+        requireRightClock(evidence);
         return new Floor(requireReachable(BoundFloor.above(evidence.estimate(), new SecureRandom().nextLong())));
     }
 
@@ -163,7 +161,8 @@ public final class NewFloor {
             if (token > evidence.tokenReached()) {
                 return above(token, evidence.floorStored());
             }
-            notices.accept(ESTIMATE + UNBOUND);
+            requireRightClock(evidence);
+            notices.accept(ESTIMATE);
             return above(token, evidence.estimate());
         }
         if (standing.get().known() != null
@@ -175,11 +174,12 @@ public final class NewFloor {
         final FloorPlan plan =
                 FloorPlan.of(standing.get(), evidence, registry.isSealed(wait), new SecureRandom().nextLong());
         requireReachable(plan.bound());
-        if (plan.bound() != 0) {
+        if (plan.usesClock()) {
+            requireRightClock(evidence);
             registry.requireBoundSeals();
         }
         if (plan.isEstimate()) {
-            notices.accept(ESTIMATE + (plan.bound() == 0 ? UNBOUND : BOUND));
+            notices.accept(ESTIMATE);
         }
         final long issued = issue(registry, entry, plan.raise(), wait);
         return plan.bound() == 0 ? above(issued, plan.below()) : new Floor(plan.bound());
@@ -204,7 +204,20 @@ public final class NewFloor {
                 survivors.stream().mapToLong(StoredJournal::tokenIssued).max().orElse(0),
                 survivors.stream().mapToLong(StoredJournal::storedFloor).max().orElse(0),
                 tokenLater,
-                writtenMs == 0 ? 0 : System.currentTimeMillis() - writtenMs);
+                writtenMs,
+                System.currentTimeMillis());
+    }
+
+    private static void requireRightClock(final FloorEvidence evidence) {
+        if (evidence.isClockWrong()) {
+            throw new AssemblyException(
+                    FailureKind.INVALID,
+                    "the token floor comes from this host's clock, which does not fit the journal's time: now="
+                            + Instant.ofEpochMilli(evidence.nowMs()) + " written="
+                            + Instant.ofEpochMilli(evidence.writtenMs())
+                            + "; set the clock, and run this command again. If the journal's time is the wrong one,"
+                            + " back it up again with --allow-incomplete, and restore that backup");
+        }
     }
 
     /** Waits briefly for check-ins, because the first command after an upgrade or a rebuild raises the feature level. */
@@ -254,7 +267,7 @@ public final class NewFloor {
             throw new AssemblyException(
                     FailureKind.INVALID,
                     "no token floor is left for this journal; the copy of a restore drill cannot be made to serve,"
-                            + " so restore it again without --drill. If it is no such copy, the term steps are used up:"
+                            + " so restore it again without --drill. If it is no such copy, the tokens are used up:"
                             + " use a new seal key, and pass --floor with a token above all that were issued");
         }
         return token;

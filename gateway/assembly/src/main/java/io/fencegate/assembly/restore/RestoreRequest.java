@@ -111,6 +111,7 @@ public final class RestoreRequest {
             final JournalEntry known =
                     NewFloor.look(registry, own, WAIT).map(Standing::known).orElse(null);
             if (isAwaited) {
+                registry.requireBoundSeals();
                 final RulesChange.Result rules = applyRules(registry, listener);
                 if (registry.change(new JournalChange(RegistryAction.ADOPT, own), WAIT)
                         .outcome()

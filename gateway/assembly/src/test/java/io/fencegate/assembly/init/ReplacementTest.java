@@ -107,7 +107,9 @@ class ReplacementTest {
 
         @Override
         public void requireBoundSeals() {
-            throw new AssemblyException(FailureKind.REFUSED, "earlier release");
+            if (isSealedByEarlierRelease) {
+                throw new AssemblyException(FailureKind.REFUSED, "earlier release");
+            }
         }
 
         JournalEntry registered() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class BoundSealCheckTest {
     private static final StatusReport EARLIER = new StatusReport(Map.of("sequencer", "a:1,b:1,c:1"), List.of());
     private static final StatusReport CURRENT =
-            new StatusReport(Map.of("sequencer", "a:1,b:1,c:1", "boundFloors", "true"), List.of());
+            new StatusReport(Map.of("sequencer", "a:1,b:1,c:1", "boundFloors", "clock"), List.of());
 
     @Test
     void anEarlierReleaseIsFoundThroughAnotherNode() {

@@ -19,9 +19,6 @@ public final class SealRetry {
     /** A gateway checks in every 2 s, and may first have to connect again. */
     private static final long WAIT_MAX_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A lower token's seal is bad for another reason, such as a wrong key. */
-    private static final long BOUND_FLOOR_LOWEST = BoundFloor.above(0, 0);
-
     private final long waitNs;
     private boolean hasStarted;
     private long startNs;
@@ -38,9 +35,10 @@ public final class SealRetry {
 
     /** Returns whether another attempt should follow the failure of an open, which may be null. */
     public boolean shouldRetry(final FencegateException failure, final long nowNs) {
+        // A lower token's seal is bad for another reason, such as a wrong key.
         if (!(failure instanceof RefusedException refused)
                 || refused.verdict() != Verdict.BAD_SEAL
-                || refused.token() < BOUND_FLOOR_LOWEST) {
+                || refused.token() < BoundFloor.LOWEST) {
             return false;
         }
         if (!hasStarted) {

@@ -1,34 +1,43 @@
 package io.fencegate.core.checkin;
 
+import io.fencegate.core.grant.TokenClock;
+
 /**
  * Internal: what is known without a sequencer about the tokens of a journal that needs a floor. Immutable.
  *
  * @param surviving the highest token that the journal and its directory know to have been issued, or 0
  * @param floorStored the journal's token floor, or 0
  * @param later the highest floor of an earlier restore of this backup, or fence or floor of a newer backup, or 0
- * @param ageMs the time since the backup, or else the journal's last record; not positive if that is unknown, or
- *     a clock is wrong
+ * @param writtenMs the time of the backup, or else of the journal's last record, since the Unix epoch; 0 if unknown
+ * @param nowMs this host's clock
  */
-public record FloorEvidence(long surviving, long floorStored, long later, long ageMs) {
-    /** Limits what a clock that is far ahead can use up. */
-    private static final int STEPS_OF_AGE_MAX = 12;
+public record FloorEvidence(long surviving, long floorStored, long later, long writtenMs, long nowMs) {
+    /** How far apart the clocks of two hosts may be, before one of them counts as wrong. */
+    private static final long SKEW_MAX_MS = 60_000;
 
-    private static final long HOUR_MS = 3_600_000;
+    /** Ten years. A floor from a clock that is further ahead would be above that of every later restore. */
+    private static final long AGE_MAX_MS = 3653 * 86_400_000L;
 
     /** Returns a token that an intact sequencer has passed. */
     public long tokenReached() {
         return Math.max(surviving, later);
     }
 
-    /** Returns a token above those that were probably issued since. */
-    public long estimate() {
-        final long ofJournal = TokenFloors.estimateAbove(Math.max(surviving, floorStored), stepsOfAge());
-        return Math.max(ofJournal, TokenFloors.estimateAbove(later));
+    /** Returns whether the clock is before the journal's time, implausibly far after it, or out of range. */
+    public boolean isClockWrong() {
+        return !TokenClock.covers(nowMs)
+                || nowMs < writtenMs - SKEW_MAX_MS
+                || TokenClock.covers(writtenMs) && nowMs - writtenMs > AGE_MAX_MS;
     }
 
-    /** One after an hour, and one more each time the age doubles: the tokens have too few steps for a linear rule. */
-    private int stepsOfAge() {
-        final long hours = Math.max(0, ageMs) / HOUR_MS;
-        return Math.min(STEPS_OF_AGE_MAX, Long.SIZE - Long.numberOfLeadingZeros(hours));
+    /** Returns a token above all that were issued, provided that the clock is right. */
+    public long estimate() {
+        final long highest = Math.max(tokenReached(), floorStored);
+        if (highest < TokenClock.at(nowMs) + SKEW_MAX_MS * TokenClock.TOKENS_PER_MS) {
+            return Math.max(highest, TokenClock.at(nowMs));
+        }
+        // These tokens were raised ahead of the clock, and have risen more slowly than it since.
+        final long since = TokenClock.at(nowMs) - TokenClock.at(Math.min(writtenMs, nowMs));
+        return highest + Math.min(since, TokenFloors.UNREACHABLE - highest);
     }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.core.checkin.CheckInSession.Phase;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Token;
+import io.fencegate.core.grant.TokenClock;
 import io.fencegate.core.lease.order.TokenSequence;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
@@ -211,8 +212,9 @@ class CheckInSessionTest {
 
         final Standing standing = apply(CheckIn.look(snapshot.journal()));
         final long surviving = Math.max(snapshot.fence, snapshot.stored.tokenKnown() - 1);
-        snapshot.floor = apply(CheckIn.floor(snapshot.journal(), TokenFloors.below(standing, surviving, 0)))
-                .token();
+        final FloorEvidence evidence = new FloorEvidence(surviving, 0, 0, 0, TokenClock.START_MS + 1);
+        final FloorPlan plan = FloorPlan.of(standing, evidence, false, 0);
+        snapshot.floor = apply(CheckIn.floor(snapshot.journal(), plan.raise())).token();
 
         assertTrue(snapshot.floor > gateway.fence);
         assertEquals(Phase.REPORTING, snapshot.start().settle());

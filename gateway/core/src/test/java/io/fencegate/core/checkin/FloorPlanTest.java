@@ -1,10 +1,12 @@
 package io.fencegate.core.checkin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Token;
+import io.fencegate.core.grant.TokenClock;
 import io.fencegate.core.lease.order.TokenSequence;
 import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.core.registry.JournalEntry;
@@ -12,19 +14,21 @@ import io.fencegate.core.registry.JournalRegistry;
 import io.fencegate.core.registry.Progress;
 import io.fencegate.core.registry.RegistryOutcome;
 import io.fencegate.core.registry.Standing;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When a floor is bound, and how many term steps restores take. */
+/** When a floor is bound, and how it follows the clock. */
 class FloorPlanTest {
     private static final long STEP = TokenSequence.TERM_OFFSET_STEP;
     private static final long SURVIVING = Token.of(2, 40);
     private static final Standing REBUILT = standing(null, Token.of(0, 1));
-    private static final FloorEvidence BACKUP = new FloorEvidence(SURVIVING, 0, 0, 0);
+    private static final long BACKUP_MS = TokenClock.START_MS + 70_000_000_000L;
+    private static final FloorEvidence BACKUP = new FloorEvidence(SURVIVING, 0, 0, BACKUP_MS, BACKUP_MS);
 
     @Test
     void anIntactSequencerIssuesTheFloor() {
@@ -36,89 +40,75 @@ class FloorPlanTest {
     @Test
     void anEstimateIsBoundOnlyIfGrantsAreSealed() {
         assertEquals(
-                0x03FF_FFB0_0000_0007L, FloorPlan.of(REBUILT, BACKUP, true, 7).bound());
+                TokenClock.at(BACKUP_MS + 1) | 0xF_B007,
+                FloorPlan.of(REBUILT, BACKUP, true, 7).bound());
         assertEquals(0, FloorPlan.of(REBUILT, BACKUP, false, 7).bound());
     }
 
     @Test
-    void furtherPartitionsAndLaterReplacementsAreBoundWithoutARaise() {
+    void furtherPartitionsAndLaterReplacementsAreBoundToo() {
         final long first = FloorPlan.of(REBUILT, BACKUP, true, 7).bound();
         for (final JournalEntry known : new JournalEntry[] {null, entry(first)}) {
-            final FloorPlan plan = FloorPlan.of(standing(known, Token.of(4 * STEP, 1)), BACKUP, true, 8);
+            final FloorPlan plan = FloorPlan.of(standing(known, first + 1), BACKUP, true, 7);
 
-            assertEquals(0x04FF_FFB0_0000_0008L, plan.bound());
-            assertEquals(0, plan.raise());
+            assertTrue(BoundFloor.is(plan.bound()) && plan.bound() > first + 1);
+            assertEquals(plan.bound(), plan.raise());
         }
     }
 
     @Test
-    void eachAttemptAtRestoringABoundPartitionTakesOneStep() {
-        final JournalEntry known = entry(BoundFloor.above(Token.of(3 * STEP, 1), 7));
-        final TokenSequence tokens = new TokenSequence();
-        tokens.onTerm(0);
-        tokens.raiseAbove(known.floor());
-        long recorded = known.floor();
-        for (int attempt = 1; attempt <= 5; attempt++) {
-            final FloorEvidence evidence = new FloorEvidence(SURVIVING, 0, recorded, TimeUnit.DAYS.toMillis(7));
-            final FloorPlan plan = FloorPlan.of(standing(known, tokens.peek()), evidence, true, attempt);
-            tokens.raiseAbove(plan.raise());
-            recorded = plan.bound();
-
-            assertEquals(4 + attempt, stepAfter(recorded));
-        }
+    void theBoundFloorOfAnEarlierReleaseStaysBound() {
+        assertTrue(BoundFloor.is(0x03FF_FFB0_0000_0007L));
+        assertFalse(BoundFloor.is(Token.of(4 * STEP, 0xF_B007)));
     }
 
     @Test
-    void aRecordFromALaterStepIsNoRetry() {
-        final Standing outdated = standing(entry(BoundFloor.above(0, 7)), Token.of(STEP, 1));
-        final FloorEvidence evidence = new FloorEvidence(SURVIVING, 0, BoundFloor.above(Token.of(2 * STEP, 1), 8), 0);
+    void aRecordedRestoreCountsIfTheClockWasSetBack() {
+        final long recorded = BoundFloor.above(TokenClock.at(BACKUP_MS + 3_600_000), 7);
+        final FloorEvidence evidence = new FloorEvidence(SURVIVING, 0, recorded, BACKUP_MS, BACKUP_MS + 1000);
 
-        assertEquals(7, stepAfter(FloorPlan.of(outdated, evidence, true, 9).bound()));
+        final FloorPlan plan = FloorPlan.of(standing(entry(0), SURVIVING + 1), evidence, true, 7);
+
+        assertTrue(plan.isEstimate() && plan.bound() > recorded);
     }
 
-    @Test
-    void aRecordedRestoreShowsThatASequencerIsOutdated() {
-        final long recorded = FloorPlan.of(REBUILT, BACKUP, true, 7).bound();
-        final FloorEvidence evidence = new FloorEvidence(SURVIVING, 0, recorded, 0);
-
-        assertEquals(
-                8,
-                stepAfter(FloorPlan.of(standing(entry(0), SURVIVING + 1), evidence, true, 8)
-                        .bound()));
-    }
-
+    /** The backup's token is of a new deployment, of one that 0.5.0 has restored, or far ahead of the clock. */
     @ParameterizedTest
-    @CsvSource({"-5, 4", "0, 4", "1, 5", "2, 6", "3, 6", "24, 9", "168, 12", "2048, 16", "1000000, 16"})
-    void anOlderBackupGetsAHigherFloor(final long hours, final long step) {
-        final FloorEvidence evidence = new FloorEvidence(SURVIVING, 0, 0, TimeUnit.HOURS.toMillis(hours));
+    @CsvSource({"2, true", "2, false", "655360, true", "6000000, true"})
+    void eachRestoreOfOneArchiveIsAboveAllThatTheLastOneHasGranted(final long term, final boolean isSealed) {
+        final SplittableRandom random = new SplittableRandom(term);
+        long nowMs = BACKUP_MS;
+        long granted = Token.of(term, 40);
+        for (int restore = 0; restore < 10_000; restore++) {
+            nowMs += 1000;
+            final FloorEvidence evidence = new FloorEvidence(Token.of(term, 40), 0, 0, BACKUP_MS, nowMs);
+            final FloorPlan plan = FloorPlan.of(REBUILT, evidence, isSealed, random.nextLong());
+            assertTrue(plan.raise() > granted, "restore=" + restore);
 
-        assertEquals(step, stepAfter(FloorPlan.of(REBUILT, evidence, true, 7).bound()));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, 0, 79", "false, 24, 39"})
-    void tokensRiseForAsManyRestoresAsTheManualSays(final boolean isSameBackup, final long hours, final int expected) {
-        long granted = SURVIVING;
-        long floor = 0;
-        int restores = 0;
-        while (true) {
-            final FloorEvidence evidence = isSameBackup
-                    ? new FloorEvidence(SURVIVING, 0, floor, 0)
-                    : new FloorEvidence(granted, floor, 0, TimeUnit.HOURS.toMillis(hours));
-            floor = FloorPlan.of(REBUILT, evidence, true, restores).bound();
-            if (floor == TokenFloors.UNREACHABLE) {
-                break;
-            }
-            assertTrue(floor > granted, "restores=" + restores);
             final TokenSequence tokens = new TokenSequence();
+            tokens.enableClockRange();
             tokens.onTerm(0);
-            tokens.raiseAbove(floor);
+            tokens.onClock(nowMs);
+            tokens.raiseAbove(plan.raise());
+            for (int elections = random.nextInt(20); elections > 0; elections--) {
+                tokens.onTerm(tokens.leadershipTermId() + 1);
+                nowMs += 300;
+            }
             granted = tokens.next();
-            assertTrue(granted > floor, "restores=" + restores);
-            restores++;
         }
+        assertTrue(granted < TokenClock.END);
+    }
 
-        assertEquals(expected, restores);
+    @ParameterizedTest
+    @CsvSource({"PT0S, false", "-PT59S, false", "-PT61S, true", "P3650D, false", "P3660D, true", "-P20000D, true"})
+    void aClockIsWrongIfItIsBeforeTheBackupOrManyYearsAfterIt(final Duration age, final boolean isWrong) {
+        assertEquals(isWrong, new FloorEvidence(SURVIVING, 0, 0, BACKUP_MS, BACKUP_MS + age.toMillis()).isClockWrong());
+    }
+
+    @Test
+    void aClockOutsideTheRangeIsWrongAlsoWithoutABackupsTime() {
+        assertTrue(new FloorEvidence(SURVIVING, 0, 0, 0, TokenClock.START_MS - 1).isClockWrong());
+        assertFalse(new FloorEvidence(SURVIVING, 0, 0, 0, BACKUP_MS).isClockWrong());
     }
 
     @Test
@@ -144,10 +134,6 @@ class FloorPlanTest {
         assertEquals(
                 floor,
                 CheckInRules.entryOf(member, CheckInState.initial(1), null).floor());
-    }
-
-    private static long stepAfter(final long floor) {
-        return Token.term(floor) / STEP + 1;
     }
 
     private static JournalEntry entry(final long floor) {

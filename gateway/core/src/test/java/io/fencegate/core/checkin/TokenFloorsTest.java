@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Token;
+import io.fencegate.core.grant.TokenClock;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalEntry;
@@ -17,6 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How high a new floor is. Tokens are written as term/serial, where {@code last} is a term's last serial. */
 class TokenFloorsTest {
+    private static final long NOW_MS = TokenClock.START_MS + 70_000_000_000L;
+
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         // name,                                  registered floor, reported fence, next token, surviving, stored floor,
@@ -25,15 +28,15 @@ class TokenFloorsTest {
         "the journal has an unreported fence,     0,    2/50, 2/60, 2/55, 0,    2/55",
         "the registered floor is higher,          3/1,  2/50, 3/9,  2/40, 0,    3/1",
         "the stored floor is higher,              0,    2/50, 2/60, 2/40, 2/99, 2/99",
-        "a rolled-back sequencer,                 0,    2/50, 2/60, 2/60, 0,    262142/last",
-        "a rebuilt sequencer,                      ,        , 0/1,  2/40, 0,    262142/last",
-        "one that has issued many tokens since,    ,        , 9/1,  2/40, 0,    262142/last",
+        "a rolled-back sequencer,                 0,    2/50, 2/60, 2/60, 0,    clock",
+        "a rebuilt sequencer,                      ,        , 0/1,  2/40, 0,    clock",
+        "one that has issued many tokens since,    ,        , 9/1,  2/40, 0,    clock",
         "one that has been raised since,           ,        , 65536/1, 2/40, 0, 2/40",
         "a journal that only init has registered, 3/1,      , 9/1,  2/40, 0,    3/1",
-        "nothing survives,                         ,        , 0/1,  0,    0,    262140/last",
-        "the upper half of the terms,              ,        , 0/1,  4194304/1, 0, 4259839/last",
+        "nothing survives,                         ,        , 0/1,  0,    0,    clock",
+        "a token of an earlier restore,            ,        , 0/1,  4194304/1, 0, clock",
     })
-    void aFloorIsAboveWhatSurvivesAndStepsAboveWhatMayBeLost(final ArgumentsAccessor row) {
+    void aFloorIsAboveWhatSurvivesAndAtTheClockIfTokensMayBeLost(final ArgumentsAccessor row) {
         final JournalRegistry registry = new JournalRegistry();
         registry.enableCheckIns();
         final JournalEntry journal = new JournalEntry(Partition.WHOLE, 1, token(row.getString(1)), 0, "");
@@ -49,30 +52,34 @@ class TokenFloorsTest {
         }
         final Standing standing = registry.checkIn(CheckIn.look(journal), token(row.getString(3)), 1);
 
+        final FloorEvidence evidence =
+                new FloorEvidence(token(row.getString(4)), token(row.getString(5)), 0, 0, NOW_MS);
+
         assertEquals(
-                token(row.getString(6)), TokenFloors.below(standing, token(row.getString(4)), token(row.getString(5))));
+                token(row.getString(6)),
+                FloorPlan.of(standing, evidence, false, 0).below());
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        // token,      a step above,  the end of its step
-        "0/1,          65535/last,    65535/last",
-        "65535/last,   131070/last,   65535/last",
-        "65536/1,      131071/last,   131071/last",
-        "4194303/1,    4259838/last,  4194303/last",
-        "4194304/1,    4259839/last,  4194304/1",
-        "8257535/1,    8323070/last,  8257535/1",
-        "8257536/1,    8257536/1,     8257536/1",
-        "8388607/last, 8388607/last,  8388607/last",
+        // token,      the end of its step
+        "0/1,          65535/last",
+        "65535/last,   65535/last",
+        "65536/1,      131071/last",
+        "4194303/1,    4194303/last",
+        "4194304/1,    4194304/1",
+        "8388607/last, 8388607/last",
     })
-    void theLastTermsAreLeftForRaisesThatAreNeeded(final String token, final String stepAbove, final String endOfStep) {
-        assertEquals(token(stepAbove), TokenFloors.stepAbove(token(token)));
+    void aRebuildTakesAStepOnlyBelowTheClockRange(final String token, final String endOfStep) {
         assertEquals(token(endOfStep), TokenFloors.endOfStep(token(token)));
     }
 
     private static long token(final String text) {
         if (text == null || text.equals("0")) {
             return 0;
+        }
+        if (text.equals("clock")) {
+            return TokenClock.at(NOW_MS);
         }
         final String[] parts = text.split("/");
         return Token.of(

@@ -75,9 +75,9 @@ class RestoringServiceTest {
         node.message(2, 1000, node.commands().setGrantDelay(8, ++requestId, 0));
         assertTrue(node.takeSaid().get(0).startsWith("2: NOT_ALLOWED"));
         assertTrue(acquire(1, 7, 1000).startsWith("1: Denied"));
-        node.message(1, 1000, node.commands().setGrantDelay(7, ++requestId, 0));
+        node.message(1, 1500, node.commands().setGrantDelay(7, ++requestId, 0));
         assertTrue(node.takeSaid().get(0).contains(" remaining=0 "));
-        assertTrue(acquire(1, 7, 1000).startsWith("1: Granted"));
+        assertTrue(acquire(1, 7, 1500).startsWith("1: Granted"));
     }
 
     private void assertWaiting() {

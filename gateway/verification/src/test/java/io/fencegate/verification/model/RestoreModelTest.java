@@ -22,11 +22,11 @@ class RestoreModelTest {
     private static final Duration TIME_LIMIT = Duration.ofMinutes(8);
     private static final String ENDED = "NoEarlierTicketOpens";
     private static final List<Rule> RULES = List.of(
-            new Rule("each bound floor is random", ENDED, "{0}"),
+            new Rule("each bound floor is new", ENDED, "{0}"),
             new Rule("a bound journal refuses unbound seals", ENDED, "{0}"),
             new Rule("a bound journal's successor is bound", ENDED, "{0}"),
             new Rule("an unknown partition is an estimate", ENDED, "{0, 1}"),
-            new Rule("a floor is above the recorded one", "TokensRise", "{0}"));
+            new Rule("a bound floor is at the clock", "TokensRise", "{0}"));
 
     @TempDir
     private Path directory;
@@ -47,7 +47,7 @@ class RestoreModelTest {
     @Test
     @Tag("full")
     void earlierTicketsEndInEachPartition() throws IOException, InterruptedException {
-        final TlcResult result = check("nothing", ENDED + " NewTicketsOpen", "{0, 1}");
+        final TlcResult result = check("nothing", ENDED + " NewTicketsOpen TokensRise", "{0, 1}");
 
         assertEquals(TlcResult.HOLDS, result.exitCode(), result.output());
     }

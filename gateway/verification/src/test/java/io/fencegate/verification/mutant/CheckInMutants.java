@@ -7,7 +7,6 @@ final class CheckInMutants {
     private static final String RULES = "io.fencegate.core.checkin.CheckInRules";
     private static final String SESSION = "io.fencegate.core.checkin.CheckInSession";
     private static final String SILENCE = "io.fencegate.core.checkin.SilenceWatch";
-    private static final String FLOORS = "io.fencegate.core.checkin.TokenFloors";
     private static final String REGISTRY = "io.fencegate.core.registry.JournalRegistry";
     private static final String PROCESSOR = "io.fencegate.sequencer.service.RegistryProcessor";
 
@@ -91,17 +90,11 @@ final class CheckInMutants {
                     300,
                     Patch.body(RULES, "coversFences", "{ return true; }")),
             Mutant.ofRollbacks(
-                    "a floor is not a step above unknown losses",
+                    "a floor ignores the clock",
                     "S3",
                     1,
                     300,
-                    Patch.body(FLOORS, "stepAbove", "{ return $1; }")),
-            Mutant.ofRollbacks(
-                    "a repeated restore binds seals to the same floor",
-                    "S3",
-                    1,
-                    300,
-                    Patch.before("io.fencegate.core.registry.BoundFloor", "above", "{ $2 = 0L; }")),
+                    Patch.body("io.fencegate.core.grant.TokenClock", "at", "{ return 0L; }")),
             Mutant.ofRollbacks(
                     "a report does not raise the sequencer's tokens",
                     "L2",

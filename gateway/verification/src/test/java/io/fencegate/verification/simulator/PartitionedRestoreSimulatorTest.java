@@ -12,6 +12,8 @@ import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.checker.Properties;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.history.Event;
+import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.simulator.checkin.CheckInChecker;
 import io.fencegate.verification.simulator.checkin.SiteContext;
@@ -38,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Partitions restore one read-only backup each, again and again, with or without their common sequencer. These are the
- * properties of {@code Restore.tla}: no earlier ticket opens, and new ones do.
+ * properties of {@code Restore.tla}: no earlier ticket opens, new ones do, and tokens rise.
  */
 final class PartitionedRestoreSimulatorTest {
     private static final long MILLI_NS = 1_000_000;
@@ -79,6 +81,33 @@ final class PartitionedRestoreSimulatorTest {
             restore(partitions.stream().filter(each -> each != survivor).toList());
         }
         assertSafe();
+    }
+
+    /** A store that compares only the numbers must refuse every earlier holder, though no restore leaves a record. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void eachRestoreGrantsAboveAllThatTheLostSequencersHaveGranted(final long seed) {
+        startAndBackUp(seed);
+        for (int i = 0; i < RESTORES; i++) {
+            if (random.once(50)) {
+                cluster.forgetAll();
+                writeEverywhere();
+            }
+            final long highest = tokensWrittenSince(0).max().orElseThrow();
+            final long lostNs = scheduler.nowNs();
+            cluster.forgetAll();
+            partitions.forEach(partition -> partition.inject(StimulusKind.RESTORE_ALL, 0));
+            writeEverywhere();
+
+            assertTrue(tokensWrittenSince(lostNs).min().orElseThrow() > highest, "restore=" + i);
+        }
+        assertSafe();
+    }
+
+    private LongStream tokensWrittenSince(final long sinceNs) {
+        return history.events().stream()
+                .filter(event -> event.kind() == EventKind.APPENDED && event.atNs() > sinceNs)
+                .mapToLong(Event::token);
     }
 
     @ParameterizedTest

@@ -41,13 +41,13 @@ public final class TokenSequence {
     /** The bits of a token in the clock range that are below its round. */
     public static final int ROUND_SHIFT = 26;
 
+    /** Puts a new term above 786,000 grants that the log may have lost, and takes 256 ms of the clock. */
+    public static final long ROUNDS_PER_TERM = 4;
+
     private static final int BLOCK_SHIFT = 18;
     private static final long COUNT_MAX = (1L << BLOCK_SHIFT) - 1;
     private static final long BLOCKS = 1L << (ROUND_SHIFT - BLOCK_SHIFT);
     private static final long ROUND_LAST = Long.MAX_VALUE >>> ROUND_SHIFT;
-
-    /** Puts a new term above 786,000 grants that the log may have lost, and takes 256 ms of the clock. */
-    private static final long ROUNDS_PER_TERM = 4;
 
     private boolean hasClockRange;
     private long timestampMs;

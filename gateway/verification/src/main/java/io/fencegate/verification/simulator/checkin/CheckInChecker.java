@@ -145,7 +145,8 @@ public final class CheckInChecker {
     }
 
     void onFloor(final Call look, final Standing standing, final long floor) {
-        fences.onFloor(look, standing, floor);
+        fences.onFloor(
+                look, standing, floor, scheduler.wallClockMs() - (scheduler.nowNs() - look.sentNs()) / 1_000_000 - 1);
         look.run().directory.refusedAs = null;
     }
 

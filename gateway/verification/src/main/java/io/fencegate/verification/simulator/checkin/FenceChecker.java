@@ -3,6 +3,7 @@ package io.fencegate.verification.simulator.checkin;
 import io.fencegate.core.checkin.CheckInState;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.grant.Token;
+import io.fencegate.core.grant.TokenClock;
 import io.fencegate.core.lease.order.TokenSequence;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
@@ -125,8 +126,9 @@ final class FenceChecker {
         }
     }
 
-    /** Case 2: the sequencer has lost a token, and either nothing shows that, or it is a step above all that survive. */
-    void onFloor(final Call look, final Standing standing, final long floor) {
+    /** Case 2: the sequencer has lost a token, and either nothing shows that, or it is ahead of the clock. */
+    void onFloor(final Call look, final Standing standing, final long floor, final long wallClockMs) {
+        final long present = TokenClock.START + (wallClockMs - TokenClock.START_MS) * TokenClock.TOKENS_PER_MS;
         final long surviving =
                 Math.max(look.journal().fenceHighest(), look.state().tokenKnown() - 1);
         final long registered = standing.known() == null ? 0 : standing.known().floor();
@@ -135,8 +137,7 @@ final class FenceChecker {
         final boolean looksIntact =
                 (standing.known() != null || Token.term(standing.token()) >= STEP) && standing.token() > surviving;
         for (final AcknowledgedFence fence : look.fences().acknowledged()) {
-            final boolean isHidden =
-                    looksIntact ? fence.token() > highest : Token.term(fence.token()) >= Token.term(highest) + STEP;
+            final boolean isHidden = looksIntact ? fence.token() > highest : fence.token() > Math.max(highest, present);
             findings.check(
                     Property.S3,
                     fence.token() <= floor || losses() > 0 && isHidden,

@@ -3,7 +3,6 @@ package io.fencegate.verification.simulator.checkin;
 import io.fencegate.core.checkin.CheckInSession;
 import io.fencegate.core.checkin.CheckInSession.Phase;
 import io.fencegate.core.checkin.CheckInState;
-import io.fencegate.core.checkin.FloorEvidence;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.checkin.Server;
@@ -158,7 +157,8 @@ public final class MemberSite {
         client.start();
         client.takeFloor(
                 server().journal(),
-                new FloorEvidence(Math.max(member.fenceHighest(), state.tokenKnown() - 1), floor, 0, 0),
+                Math.max(member.fenceHighest(), state.tokenKnown() - 1),
+                floor,
                 (standing, token) -> then.accept(token));
     }
 

@@ -47,17 +47,22 @@ final class RegistryClient extends Actor {
         call(LeaseCommand.checkIn(clientId, engine.requestIds().next(), request, CheckInMac.of(sealer, request)), then);
     }
 
-    /** Gets a new token floor, and passes it on with the response to the first look. */
-    void takeFloor(final JournalEntry journal, final FloorEvidence evidence, final ObjLongConsumer<Standing> then) {
+    /** Gets a new token floor, and passes it on with the response to the first look. No backup has a record of it. */
+    void takeFloor(
+            final JournalEntry journal,
+            final long surviving,
+            final long floorStored,
+            final ObjLongConsumer<Standing> then) {
         checkIn(CheckIn.look(journal), standing -> {
             if (standing == null) {
-                retry(() -> takeFloor(journal, evidence, then));
+                retry(() -> takeFloor(journal, surviving, floorStored, then));
                 return;
             }
+            final FloorEvidence evidence = new FloorEvidence(surviving, floorStored, 0, 0, wallClockMs());
             final FloorPlan plan = FloorPlan.of(standing, evidence, sealer.hasKey(), random.bits());
             checkIn(CheckIn.floor(journal, plan.raise()), issued -> {
                 if (issued == null) {
-                    retry(() -> takeFloor(journal, evidence, then));
+                    retry(() -> takeFloor(journal, surviving, floorStored, then));
                 } else {
                     final long floor = plan.bound() != 0 ? plan.bound() : Math.max(issued.token(), plan.below() + 2);
                     context.checker().tickets().onFloor(standing, floor);

@@ -3,7 +3,6 @@ package io.fencegate.verification.simulator.checkin;
 import io.fencegate.core.checkin.CheckInSession;
 import io.fencegate.core.checkin.CheckInSession.Phase;
 import io.fencegate.core.checkin.CheckInState;
-import io.fencegate.core.checkin.FloorEvidence;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Server;
 import io.fencegate.core.registry.CheckIn;
@@ -163,7 +162,7 @@ public final class Site {
     private void takeFloor() {
         final CheckInChecker.Call call = context.checker().onRequest(run, CheckIn.look(entry()), summary());
         final long surviving = Math.max(summary().fenceHighest(), directory.state.tokenKnown() - 1);
-        client.takeFloor(entry(), new FloorEvidence(surviving, summary().floor(), 0, 0), (standing, floor) -> {
+        client.takeFloor(entry(), surviving, summary().floor(), (standing, floor) -> {
             context.checker().onFloor(call, standing, floor);
             storeFloor(floor);
         });

@@ -41,6 +41,11 @@ public abstract class Actor {
         return scheduler.nowNs();
     }
 
+    /** Returns what a correct wall clock shows, since the Unix epoch. */
+    public final long wallClockMs() {
+        return scheduler.wallClockMs();
+    }
+
     /** What the process takes for the time: a clock that may jump ahead, and never falls. @return in nanoseconds */
     protected final long clockNs() {
         return scheduler.nowNs() + clockAheadNs;

@@ -1,6 +1,8 @@
 package io.fencegate.verification.simulator.environment;
 
+import io.fencegate.core.grant.TokenClock;
 import java.util.PriorityQueue;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Virtual time and its queue of events. Events that are due at the same instant run in the order of their scheduling.
@@ -14,6 +16,11 @@ public final class Scheduler {
     /** {@return nanoseconds since the simulation began} */
     public long nowNs() {
         return nowNs;
+    }
+
+    /** Returns what a correct wall clock shows, since the Unix epoch. A run starts a year into the clock range. */
+    public long wallClockMs() {
+        return TokenClock.START_MS + TimeUnit.DAYS.toMillis(365) + TimeUnit.NANOSECONDS.toMillis(nowNs);
     }
 
     /** Schedules an event at a time, or now if that has passed. */

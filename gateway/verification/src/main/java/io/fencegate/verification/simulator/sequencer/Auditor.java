@@ -17,6 +17,8 @@ import io.fencegate.codecs.wire.WatchingDecoder;
 import io.fencegate.core.grant.LeaseEventKind;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
+import io.fencegate.core.grant.TokenClock;
+import io.fencegate.core.lease.order.TokenSequence;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.History;
@@ -183,13 +185,14 @@ final class Auditor {
             case FloorRaisedDecoder.TEMPLATE_ID -> {
                 floorRaised.wrapAndApplyHeader(buffer, 0, header);
                 raiseFloor.wrapAndApplyHeader(new UnsafeBuffer(entry.message()), 0, header);
-                raised(position, floorRaised.termOffset(), raiseFloor.token());
+                final long token = raiseFloor.token();
+                raised(position, token < TokenClock.START ? floorRaised.termOffset() : leadOf(token, entry) + 1, token);
             }
             case StandingDecoder.TEMPLATE_ID -> {
                 final long token =
                         standing.wrapAndApplyHeader(buffer, 0, header).token();
                 if (Token.term(token) > entry.term()) {
-                    raised(position, Token.term(token) - entry.term(), token - 1);
+                    raised(position, leadOf(token, entry), token - 1);
                 }
             }
             case LeaseEventDecoder.TEMPLATE_ID -> {
@@ -215,12 +218,19 @@ final class Auditor {
         }
     }
 
+    /** Returns a measure of all raises up to a token, which no election changes. */
+    private static long leadOf(final long token, final LogEntry entry) {
+        return token < TokenClock.START
+                ? Token.term(token) - entry.term()
+                : (token >>> TokenSequence.ROUND_SHIFT) - entry.term() * TokenSequence.ROUNDS_PER_TERM;
+    }
+
     /** Said again, it is nothing new. */
-    private void raised(final int position, final long termOffset, final long token) {
-        if (!floors.isEmpty() && floors.lastEntry().getValue() >= termOffset) {
+    private void raised(final int position, final long lead, final long token) {
+        if (!floors.isEmpty() && floors.lastEntry().getValue() >= lead) {
             return;
         }
-        floors.put(position, termOffset);
+        floors.put(position, lead);
         counters.count(FaultKind.FLOOR_RAISED);
         history.add(
                 Event.at(scheduler.nowNs(), "sequencer", EventKind.FLOOR_RAISED).token(token));

@@ -81,7 +81,7 @@ final class SimulatedNode extends Actor {
 
     /** What the node calls the time. */
     long clockMs() {
-        return TimeUnit.NANOSECONDS.toMillis(nowNs()) + clockOffsetMs;
+        return wallClockMs() + clockOffsetMs;
     }
 
     /** Forgets what it has on disk, too, behind this many entries of the log. */
