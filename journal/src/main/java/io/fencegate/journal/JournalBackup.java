@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -46,7 +46,7 @@ public final class JournalBackup {
     private final Backups backups;
     private final Consumer<String> progress;
     private final UnaryOperator<List<String>> sequencerRules;
-    private final UnaryOperator<List<String>> clusterLines;
+    private final LongFunction<List<String>> clusterLines;
     private final FileCopy copier;
     private long previousPosition;
     private long journalId;
@@ -64,7 +64,7 @@ public final class JournalBackup {
             final Path source,
             final Path target,
             final UnaryOperator<List<String>> sequencerRules,
-            final UnaryOperator<List<String>> clusterLines,
+            final LongFunction<List<String>> clusterLines,
             final Consumer<String> progress) {
         this.sequencerRules = sequencerRules;
         this.clusterLines = clusterLines;
@@ -106,7 +106,7 @@ public final class JournalBackup {
             final UnaryOperator<List<String>> sequencerRules,
             final Consumer<String> progress)
             throws IOException {
-        return run(source, target, sequencerRules, previous -> List.of(), progress);
+        return run(source, target, sequencerRules, position -> List.of(), progress);
     }
 
     /**
@@ -115,7 +115,8 @@ public final class JournalBackup {
      * @param source the journal
      * @param target a directory of this journal's backups, or a new or empty one
      * @param sequencerRules gets the lines of the newest backup that has any, and returns those to store
-     * @param clusterLines does the same for {@link Manifest#cluster}
+     * @param clusterLines gets the position of the copy's last record, and returns {@link Manifest#cluster}; if it
+     *     throws, no backup is added
      * @param progress receives a description of the current step
      * @return the backup
      * @throws IOException if reading or writing fails
@@ -124,7 +125,7 @@ public final class JournalBackup {
             final Path source,
             final Path target,
             final UnaryOperator<List<String>> sequencerRules,
-            final UnaryOperator<List<String>> clusterLines,
+            final LongFunction<List<String>> clusterLines,
             final Consumer<String> progress)
             throws IOException {
         return new JournalBackup(source, target, sequencerRules, clusterLines, progress).run();
@@ -250,12 +251,12 @@ public final class JournalBackup {
         }
     }
 
-    /** The newest backups may be damaged, or made by a release that does not store such lines. */
-    private List<String> previous(final Function<Manifest, List<String>> kind) throws IOException {
+    /** The newest backups may be damaged, or made by a release that does not store rules. */
+    private List<String> previousRules() throws IOException {
         for (final Path backup :
                 backups.newestFirst().stream().limit(RULES_LOOKBACK_MAX).toList()) {
             try {
-                final List<String> lines = kind.apply(Manifest.read(backup));
+                final List<String> lines = Manifest.read(backup).sequencer();
                 if (!lines.isEmpty()) {
                     return lines;
                 }
@@ -313,9 +314,9 @@ public final class JournalBackup {
                 journalId,
                 end.position(),
                 files.files(),
-                sequencerRules.apply(previous(Manifest::sequencer)),
+                sequencerRules.apply(previousRules()),
                 System.currentTimeMillis(),
-                clusterLines.apply(previous(Manifest::cluster)));
+                clusterLines.apply(end.position()));
         requireNotOlder(manifest.position());
         progress.accept("verifying the backup: position=" + manifest.position());
         verify(journal, manifest.position(), source);

@@ -2,16 +2,15 @@ package io.fencegate.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.LastBackup;
-import io.fencegate.core.grant.Token;
-import io.fencegate.core.lease.order.TokenSequence;
+import io.fencegate.core.grant.TokenClock;
 import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.journal.JournalRole;
 import io.fencegate.journal.backup.Manifest;
+import io.fencegate.journal.backup.RestoreRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,18 +40,25 @@ class BackupTest {
     }
 
     @Test
-    void aStoppedMembersBackupIsNotReportedAsComplete() {
+    void aStoppedMembersBackupFailsUnlessItIsForcedAndThenItsRestoreSaysSo() throws IOException {
         assertTrue(backUp("--json", "--require-complete").out().contains("\"complete\":true"));
         JournalRole.memberOf(7).store(journal);
 
-        final InProcess refused = backUp("--require-complete");
-        assertEquals(3, refused.exitCode(), refused.err());
+        for (final InProcess refused : List.of(backUp(), backUp("--require-complete"))) {
+            assertEquals(3, refused.exitCode(), refused.err());
+        }
         assertFalse(Files.exists(backups.resolve("backup-000002")));
-        final InProcess text = backUp();
+        final InProcess text = backUp("--allow-incomplete");
         assertEquals(0, text.exitCode(), text.err());
         assertTrue(text.out().strip().endsWith(" complete=false"), text.out());
         assertTrue(text.err().contains("may lack acknowledged writes: this member is not running"), text.err());
-        assertTrue(backUp("--json").out().contains("\"complete\":false,\"warning\":\"the backup may lack"));
+        assertTrue(
+                backUp("--allow-incomplete", "--json").out().contains("\"complete\":false,\"warning\":\"the backup"));
+
+        final InProcess restored = restoreWithoutSequencer("", "forced");
+        assertTrue(restored.out().strip().endsWith(" complete=false"), restored.out());
+        assertTrue(restored.err().contains("may lack acknowledged writes"), restored.err());
+        assertFalse(restoreWithoutSequencer("backup-000001", "whole").out().contains("complete=false"));
     }
 
     @Test
@@ -68,7 +74,7 @@ class BackupTest {
 
         assertTrue(data.resolve(LastBackup.NAME).toFile().setLastModified(5000));
         JournalRole.memberOf(7).store(journal);
-        assertTrue(backUp().out().contains("complete=false"));
+        assertTrue(backUp("--allow-incomplete").out().contains("complete=false"));
         assertEquals(5, LastBackup.epochSeconds(data));
     }
 
@@ -137,25 +143,33 @@ class BackupTest {
     }
 
     @Test
-    void aRestoreIsAboveEarlierRestoresOfAnyBackupInTheSeries() throws IOException {
-        assertEquals(0, backUp().exitCode());
-        assertEquals(0, backUp().exitCode());
-
-        final long first = stepOf(restoreWithoutSequencer("backup-000002", "first"));
-        assertEquals(first + 4, stepOf(restoreWithoutSequencer("backup-000001", "second")));
-        assertEquals(first + 8, stepOf(restoreWithoutSequencer("backup-000002", "third")));
-        assertEquals(0, backUp().exitCode());
-    }
-
-    @Test
-    void aRestoreWithoutAUsableRecordWarnsAndGetsAnotherFloor() throws IOException {
+    void aRestoreWithoutARecordOfEarlierOnesIsAtTheClock() throws IOException {
         assertEquals(0, backUp().exitCode());
         Files.createDirectory(backups.resolve("backup-000001/restored"));
 
-        final InProcess first = restoreWithoutSequencer("", "first");
-        assertTrue(first.err().contains("cannot record this restore"), first.err());
-        assertTrue(stepOf(first) <= 16, first.out());
-        assertNotEquals(floorOf(first), floorOf(restoreWithoutSequencer("", "second")));
+        for (final String name : List.of("first", "second")) {
+            final long beforeMs = System.currentTimeMillis();
+            final long floor = floorOf(restoreWithoutSequencer("", name));
+
+            assertTrue(floor > TokenClock.at(beforeMs) && floor < TokenClock.at(System.currentTimeMillis() + 2));
+        }
+    }
+
+    @Test
+    void aRestoreIsAboveTheRecordsAndFencesOfNewerBackups() throws IOException {
+        assertEquals(0, backUp().exitCode());
+        final long ahead = TokenClock.at(System.currentTimeMillis() + TimeUnit.DAYS.toMillis(1)) + 1;
+        try (SampleJournal newer = new SampleJournal(backups.resolveSibling("newer"), 1 << 20)) {
+            newer.fence(0, "orders", ahead, "");
+        }
+        final Path second = Files.createDirectory(backups.resolve("backup-000002"));
+        Files.move(backups.resolveSibling("newer"), second.resolve("journal"));
+        Files.createDirectory(backups.resolve("backup-000003"));
+
+        final long first = floorOf(restoreWithoutSequencer("backup-000001", "first"));
+        assertTrue(first > ahead);
+        Files.delete(backups.resolve("backup-000001/restored"));
+        assertTrue(floorOf(restoreWithoutSequencer("backup-000001", "second")) > first);
     }
 
     @Test
@@ -164,53 +178,30 @@ class BackupTest {
         Files.writeString(backups.resolve("backup-000001/restored"), "9000000000000000000 crc=0\n");
 
         final InProcess first = restoreWithoutSequencer("", "first");
+
         assertTrue(first.err().contains("the record of earlier restores is damaged"), first.err());
-        assertTrue(stepOf(first) <= 16, first.out());
-        assertEquals(stepOf(first) + 4, stepOf(restoreWithoutSequencer("", "second")));
+        assertTrue(floorOf(first) < TokenClock.at(System.currentTimeMillis() + 2), first.out());
+        assertEquals(floorOf(first), RestoreRecord.read(backups.resolve("backup-000001")));
     }
 
     @Test
-    void aRestoreIsAboveTheFencesOfNewerBackups() throws IOException {
-        assertEquals(0, backUp().exitCode());
-        try (SampleJournal newer = new SampleJournal(backups.resolveSibling("newer"), 1 << 20)) {
-            newer.fence(0, "orders", Token.of(30 * TokenSequence.TERM_OFFSET_STEP, 1), "");
-        }
-        Files.move(
-                backups.resolveSibling("newer"),
-                Files.createDirectory(backups.resolve("backup-000002")).resolve("journal"));
-        Files.createDirectory(backups.resolve("backup-000003"));
-
-        assertEquals(33, stepOf(restoreWithoutSequencer("backup-000001", "first")));
-    }
-
-    @Test
-    void aRestoreIsAboveTheFloorsAndRecordsOfNewerBackups() throws IOException {
-        assertEquals(0, backUp().exitCode());
-        final Path record = backups.resolve("backup-000001/restored");
-        final long first = stepOf(restoreWithoutSequencer("", "first"));
-        journal = backups.resolveSibling("first/journal");
-        assertEquals(0, backUp().exitCode());
-
-        Files.delete(record);
-        assertEquals(first + 4, stepOf(restoreWithoutSequencer("backup-000001", "second")));
-        Files.delete(record);
-        assertEquals(first + 8, stepOf(restoreWithoutSequencer("backup-000001", "third")));
-    }
-
-    @Test
-    void theTimeSinceABackupRaisesTheFloorWithoutARecordOfRestores() throws IOException {
+    void aClockThatIsBeforeTheBackupIsRefusedAndTheAdviceWorks() throws IOException {
         assertEquals(0, backUp().exitCode());
         final Path backup = backups.resolve("backup-000001");
-        final long first = stepOf(restoreWithoutSequencer("", "first"));
-        Files.delete(backup.resolve("restored"));
-
         final Manifest made = Manifest.read(backup);
-        final long earlierMs = made.timeMs() - TimeUnit.HOURS.toMillis(3);
+        final long laterMs = made.timeMs() + TimeUnit.HOURS.toMillis(3);
         Files.delete(backup.resolve("manifest"));
-        new Manifest(made.journalId(), made.position(), made.files(), made.sequencer(), earlierMs, made.cluster())
+        new Manifest(made.journalId(), made.position(), made.files(), made.sequencer(), laterMs, made.cluster())
                 .write(backup);
 
-        assertEquals(first + 2, stepOf(restoreWithoutSequencer("", "second")));
+        final InProcess refused = tryRestoreWithoutSequencer("", "first");
+        assertTrue(refused.exitCode() == 2 && refused.err().contains("set the clock"), refused::toString);
+        assertFalse(Files.exists(backups.resolveSibling("first/journal")));
+
+        journal = backup.resolve("journal");
+        backups = backups.resolveSibling("again");
+        assertEquals(0, backUp("--allow-incomplete").exitCode());
+        restoreWithoutSequencer("", "second");
     }
 
     @Test
@@ -230,22 +221,22 @@ class BackupTest {
     }
 
     private InProcess restoreWithoutSequencer(final String backup, final String name) throws IOException {
-        final Path target = Files.createDirectory(backups.resolveSibling(name));
-        assertEquals(
-                0,
-                InProcess.run("keygen", target.resolve("seal.key").toString()).exitCode());
-        final InProcess restored = InProcess.run(
-                "restore", backups.resolve(backup).toString(), "--dir=" + target, "--set=journal.segment.length=1m");
+        final InProcess restored = tryRestoreWithoutSequencer(backup, name);
         assertEquals(0, restored.exitCode(), restored.err());
         return restored;
     }
 
-    private static long floorOf(final InProcess restored) {
-        return Long.parseLong(restored.out().replaceFirst("(?s).* floor=(\\d+) .*", "$1"));
+    private InProcess tryRestoreWithoutSequencer(final String backup, final String name) throws IOException {
+        final Path target = Files.createDirectory(backups.resolveSibling(name));
+        assertEquals(
+                0,
+                InProcess.run("keygen", target.resolve("seal.key").toString()).exitCode());
+        return InProcess.run(
+                "restore", backups.resolve(backup).toString(), "--dir=" + target, "--set=journal.segment.length=1m");
     }
 
-    private static long stepOf(final InProcess restored) {
-        return Token.term(floorOf(restored)) / TokenSequence.TERM_OFFSET_STEP;
+    private static long floorOf(final InProcess restored) {
+        return Long.parseLong(restored.out().replaceFirst("(?s).* floor=(\\d+) .*", "$1"));
     }
 
     private InProcess backUp(final String... options) {

@@ -11,6 +11,7 @@ import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalIdentity;
+import io.fencegate.journal.JournalRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,24 +51,36 @@ class HostRestoreTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ttl 1 0, '', 40000, first 40s",
-        "ttl 1 300000, '', 330000, first 5m30s; the longest TTL in use was 5m",
-        "ttl 1 86400000, '', 86460000, first 24h1m",
-        "of a newer release, '', 86460000, no record of the TTLs",
-        "of a newer release, --set sequencer.grant.delay=1m, 86460000, no record of the TTLs",
-        "of a newer release, --grant-delay 2m, 120000, first 2m",
-        "ttl 1 300000, --set sequencer.grant.delay=1m, 330000, first 5m30s",
-        "ttl 1 300000, --set sequencer.grant.delay=1h, 3600000, first 1h",
-        "ttl 1 300000, --grant-delay 0s, 0, but a TTL of 5m was in use"
+        "'', 86460000, first 24h1m",
+        "--set sequencer.grant.delay=1m, 86460000, fencegate sequencer grant-delay",
+        "--set sequencer.grant.delay=25h, 90000000, first 25h",
+        "--grant-delay 2m, 120000, first 2m",
+        "--grant-delay 0s, 0, all earlier holders must have stopped"
     })
-    void theDelayCoversTheEvidence(final String line, final String options, final long delayMs, final String notice)
-            throws IOException {
-        backUp(line);
+    void theDelayCoversEveryTtlWhateverTheBackupHasRecorded(
+            final String options, final long delayMs, final String notice) throws IOException {
+        backUp("ttl 20821 30000");
 
         final InProcess restored = run("restore " + backups + " " + options);
 
         assertTrue(restored.out().contains(" grantDelayMs=" + delayMs + " rules=missing"), restored::toString);
         assertTrue(restored.err().contains(notice), restored::err);
+    }
+
+    @Test
+    void aSourceThatMayLackWritesIsReported() {
+        assertFalse(run("restore " + old).out().contains("complete=false"));
+        JournalRole.memberOf(7).store(old.resolve("journal"));
+        assertEquals(
+                0,
+                InProcess.run("backup", old.toString(), backups.toString(), "--allow-incomplete")
+                        .exitCode());
+
+        for (final Path source : List.of(backups, old)) {
+            final InProcess restored = run("restore " + source);
+            assertTrue(restored.out().strip().endsWith(" complete=false"), restored::toString);
+            assertTrue(restored.err().contains("may lack acknowledged writes"), restored::err);
+        }
     }
 
     @Test
@@ -97,7 +110,7 @@ class HostRestoreTest {
         final long first = floorOfData();
         data = directory.resolve("second");
         assertEquals(0, run("restore " + old).exitCode());
-        assertTrue(floorOfData() >> 56 > first >> 56);
+        assertTrue(floorOfData() > first);
 
         data = old;
         assertRefused(2, "a new cluster was restored from this directory", run(""));
@@ -115,7 +128,7 @@ class HostRestoreTest {
     void principalsThatTheSecretFileLacksAreNamed() throws IOException {
         final List<String> rules =
                 List.of("access admin 1 prefix=", "access billing 1 prefix=a", "access * 1 prefix=b");
-        JournalBackup.run(old.resolve("journal"), backups, previous -> rules, previous -> List.of(), step -> {});
+        JournalBackup.run(old.resolve("journal"), backups, previous -> rules, position -> List.of(), step -> {});
 
         final InProcess restored = run("restore " + backups);
 
@@ -177,7 +190,7 @@ class HostRestoreTest {
 
     private Path backUp(final String clusterLine) throws IOException {
         return JournalBackup.run(
-                        old.resolve("journal"), backups, rules -> rules, previous -> List.of(clusterLine), step -> {})
+                        old.resolve("journal"), backups, rules -> rules, position -> List.of(clusterLine), step -> {})
                 .directory();
     }
 

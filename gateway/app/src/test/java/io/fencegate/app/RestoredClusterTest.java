@@ -51,7 +51,6 @@ class RestoredClusterTest {
         startAll();
         succeed("sequencer access allow app orders acquire watch");
         succeed("sequencer limits set leases=123456");
-        succeed("acquire nightly --ttl 10m");
         acquireAndWrite("first");
     }
 
@@ -64,7 +63,7 @@ class RestoredClusterTest {
 
     @Test
     void aBackupIsRestoredTwiceAndEveryEarlierTicketStaysRefused() throws Exception {
-        succeed("backup " + path("host1") + " " + path("backups") + " --require-complete");
+        succeed("backup " + path("host1") + " " + path("backups"));
         acquireAndWrite("lost");
         final String restore = "server restore " + path("backups");
         hosts = List.of(3);
@@ -84,11 +83,22 @@ class RestoredClusterTest {
         Files.delete(directory.resolve("backups/backup-000001/restored"));
         hosts = List.of(0);
         final String restored = succeed(restore + on(0));
-        assertTrue(restored.contains(" grantDelayMs=660000 rules=restored"), restored);
+        assertTrue(restored.strip().endsWith(" grantDelayMs=86460000 rules=restored"), restored);
         startAll();
         assertRestored("first\n");
         final InProcess withheld = run("acquire orders --credentials " + path("app"));
-        assertTrue(withheld.exitCode() == 1 && withheld.err().contains("remainingMs=6"), withheld::toString);
+        assertTrue(withheld.exitCode() == 1 && withheld.err().contains("remainingMs=86"), withheld::toString);
+        assertEquals(
+                1, run("sequencer grant-delay 0s --credentials " + path("app")).exitCode());
+        assertEquals(
+                "GRANT_DELAY remainingMs=500",
+                succeed("sequencer grant-delay 500ms").strip());
+        acquireAndWrite("above both lost clusters");
+        assertEquals(1, run("sequencer grant-delay 1m").exitCode());
+
+        stop();
+        final String stopped = succeed("backup " + path("host0") + " " + path("stopped") + " --timeout 100ms");
+        assertTrue(stopped.strip().endsWith(" rules=current"), stopped);
     }
 
     @Test
@@ -97,8 +107,9 @@ class RestoredClusterTest {
         processes.get(0).close();
         acquireAndWrite("second");
         stop();
+        assertEquals(3, run("backup " + path("host1") + " " + path("backups")).exitCode());
         final String restore = "server restore " + path("host2") + on(2);
-        assertTrue(succeed(restore).contains(" grantDelayMs=660000 rules=restored"));
+        assertTrue(succeed(restore).contains(" grantDelayMs=86460000 rules=restored complete=false"));
         succeed(restore + " --grant-delay 0s");
 
         final Spawned old = start(0);

@@ -11,8 +11,8 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.LastBackup;
-import io.fencegate.assembly.registry.NewFloor;
 import io.fencegate.assembly.report.FailureText;
+import io.fencegate.assembly.restore.Completeness;
 import io.fencegate.assembly.restore.RestoreInfo;
 import io.fencegate.assembly.restore.SequencerRules;
 import io.fencegate.client.FencegateClient;
@@ -32,7 +32,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -48,7 +47,7 @@ import picocli.CommandLine.Parameters;
             "It also saves the access rules and limits of the sequencer that runs in DIR, or that the options name. If it"
                     + " cannot read them, it keeps the previous backup's, warns, and prints rules=previous or rules=missing.",
             "For a member of a replicated gateway, it first asks the leader and waits for the member to catch up. If that"
-                    + " is not possible, it warns that writes may be missing, and prints complete=false."
+                    + " is not possible, it adds no backup. A single gateway, or the only host of a cluster, may be stopped."
         },
         footer = {
             "",
@@ -56,14 +55,11 @@ import picocli.CommandLine.Parameters;
             "  $ fencegate backup /var/lib/fencegate /backup/fencegate --config fencegate.properties",
             "",
             "Exit codes: 0 success; 2 invalid usage, no journal, or the target is unusable or full;"
-                    + " 3 --require-complete was given and writes may be missing; 4 the journal is damaged."
+                    + " 3 acknowledged writes may be missing; 4 the journal is damaged."
         })
 public final class BackupCommand extends ClientCommand {
     private static final String UNCHANGED = "; no backup was added, and earlier ones are unchanged";
     private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(15);
-
-    /** Within this time, a running host records the TTL of a lease. */
-    private static final long RECORDING_MS = 1500;
 
     /** From a partition's member's journal up to the data directory. */
     private static final int DEPTH_MAX = 5;
@@ -81,11 +77,15 @@ public final class BackupCommand extends ClientCommand {
     private Path target;
 
     @Option(
-            names = "--require-complete",
-            description = "Fail, instead of warning, if acknowledged writes may be missing.")
+            names = "--allow-incomplete",
+            description =
+                    "Add the backup even if acknowledged writes may be missing. It then prints complete=false, and"
+                            + " so does every restore of it.")
+    private boolean isIncompleteAllowed;
+
+    @Option(names = "--require-complete", hidden = true, description = "The default.")
     private boolean isCompleteRequired;
 
-    private final long startedNs = System.nanoTime();
     private SequencerRules current;
 
     public BackupCommand(final Terminal terminal) {
@@ -104,7 +104,9 @@ public final class BackupCommand extends ClientCommand {
 
     @Override
     protected void prepare() {
-        // The directories are checked when they are read.
+        if (isCompleteRequired && isIncompleteAllowed) {
+            throw new CommandException(ExitCode.USAGE, "pass either --require-complete or --allow-incomplete");
+        }
     }
 
     @Override
@@ -118,12 +120,10 @@ public final class BackupCommand extends ClientCommand {
         final Instant began = Instant.now();
         final Path journal = JournalChoice.longest(directory, terminal());
         final CompletenessCheck.Result check = checkCompleteness(journal);
-        if (check.doubt().isPresent() && isCompleteRequired) {
-            throw new CommandException(
-                    ExitCode.NOT_REACHABLE, warningOf(check.doubt().get()) + UNCHANGED);
-        }
-        final RulesBackup rules = readRules(settings, dataDirectory);
-        final JournalBackup.Result backup = backUp(journal, rules);
+        check.doubt().ifPresent(this::requireAllowed);
+        final RulesBackup rules =
+                readRules(settings, dataDirectory, check.doubt().isEmpty() ? recordedRules(journal) : Optional.empty());
+        final JournalBackup.Result backup = backUp(journal, rules, check);
         final Optional<String> warning = check.doubtAt(backup.position()).map(BackupCommand::warningOf);
         final boolean isExternal = settings.get(Settings.TOKENS_ISSUER).isExternal() && !hasSequencer();
         final Optional<String> rulesWarning = isExternal ? Optional.empty() : rules.warning();
@@ -133,7 +133,16 @@ public final class BackupCommand extends ClientCommand {
         if (warning.isEmpty()) {
             homeOf(journal, settings, dataDirectory).ifPresent(home -> recordBackup(home, began));
         }
-        return (warning.isPresent() && isCompleteRequired ? ExitCode.NOT_REACHABLE : ExitCode.DONE).code();
+        return ExitCode.DONE.code();
+    }
+
+    private void requireAllowed(final String doubt) {
+        if (!isIncompleteAllowed) {
+            throw new CommandException(
+                    ExitCode.NOT_REACHABLE,
+                    warningOf(doubt) + UNCHANGED + ". Back up a running member once fencegate status exits with 0, or"
+                            + " pass --allow-incomplete to keep what this one has");
+        }
     }
 
     /** Returns the data directory whose servers use a journal. A copy of a journal has none. */
@@ -159,27 +168,39 @@ public final class BackupCommand extends ClientCommand {
         }
     }
 
+    /** A host of {@code fencegate server} keeps the rules in a file, which needs neither a login nor a running server. */
+    private static Optional<RulesBackup> recordedRules(final Path journal) {
+        try {
+            return Optional.of(RestoreInfo.read(RestoreInfo.homeOf(journal)).rules())
+                    .filter(lines -> !lines.isEmpty())
+                    .map(lines -> RulesBackup.of(SequencerRules.parse(lines)));
+        } catch (final IOException | IllegalArgumentException unusable) {
+            return Optional.empty();
+        }
+    }
+
     /** The journal is backed up whatever happens here. */
-    private RulesBackup readRules(final Configuration settings, final Path dataDirectory) {
+    private RulesBackup readRules(
+            final Configuration settings, final Path dataDirectory, final Optional<RulesBackup> recorded) {
         if (!hasSequencer()) {
-            return RulesBackup.failed("no sequencer is known; name it with --config or --sequencer");
+            return recorded.orElse(RulesBackup.failed("no sequencer is known; name it with --config or --sequencer"));
         }
         try {
             super.run(RulesRestore.withShortTimeout(settings), dataDirectory);
             return RulesBackup.of(current);
         } catch (final RuntimeException failed) {
-            return RulesBackup.failed(RulesRestore.reasonOf(failed));
+            return recorded.orElse(RulesBackup.failed(RulesRestore.reasonOf(failed)));
         }
     }
 
     private static String warningOf(final String doubt) {
-        return "the backup may lack acknowledged writes: " + doubt + "; back up a running member that is up to date";
+        return "the backup may lack acknowledged writes: " + doubt;
     }
 
     private CompletenessCheck.Result checkCompleteness(final Path journal) {
         final Progress progress = Progress.start(terminal(), "waiting for the leader to confirm the journal's end");
         try {
-            return CompletenessCheck.await(journal, MEMBER_TIMEOUT);
+            return Completeness.await(journal, MEMBER_TIMEOUT);
         } catch (final UncheckedIOException failed) {
             throw new CommandException(ExitCode.USAGE, FailureText.describe(failed) + UNCHANGED);
         } finally {
@@ -209,28 +230,31 @@ public final class BackupCommand extends ClientCommand {
                                         + (warning.isEmpty() ? "" : " complete=false"));
     }
 
-    /** The previous backup may know TTLs from before this host was replaced. */
-    private List<String> clusterLines(final Path journal, final List<String> previous) {
-        final Path home = RestoreInfo.homeOf(journal);
+    /** Called before the copy gets its name, so that one which ends too early never passes for complete. */
+    private List<String> clusterLines(final Path journal, final Optional<String> doubt) {
+        doubt.ifPresent(this::requireAllowed);
+        return Stream.concat(hostLines(journal).stream(), doubt.map(Completeness::lineOf).stream())
+                .toList();
+    }
+
+    private List<String> hostLines(final Path journal) {
         try {
-            if (!RestoreInfo.read(home).equals(RestoreInfo.NONE) && Files.exists(DataDirectory.endpointsFile(home))) {
-                NewFloor.pause(RECORDING_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNs));
-            }
-            final RestoreInfo own = RestoreInfo.read(home);
-            return (own.ttlsMs().isEmpty()
-                            ? own
-                            : own.withTtls(RestoreInfo.parse(previous).ttlsMs()))
-                    .clusterLines();
+            return RestoreInfo.read(RestoreInfo.homeOf(journal)).clusterLines();
         } catch (final IOException unusable) {
-            terminal().printNotice("warning: the backup lacks the TTLs in use: " + FailureText.describe(unusable));
+            terminal().printNotice("warning: the backup lacks the cluster's hosts: " + FailureText.describe(unusable));
             return List.of();
         }
     }
 
-    private JournalBackup.Result backUp(final Path journal, final RulesBackup rules) {
+    private JournalBackup.Result backUp(
+            final Path journal, final RulesBackup rules, final CompletenessCheck.Result check) {
         try (Progress progress = Progress.start(terminal(), "reading the journal: dir=" + journal)) {
             return JournalBackup.run(
-                    journal, target, rules::choose, previous -> clusterLines(journal, previous), progress::update);
+                    journal,
+                    target,
+                    rules::choose,
+                    position -> clusterLines(journal, check.doubtAt(position)),
+                    progress::update);
         } catch (final UnusableDirectoryException | JournalForeignException | JournalTrimmedException unusable) {
             throw new CommandException(ExitCode.USAGE, unusable.getMessage() + UNCHANGED);
         } catch (final IOException | UncheckedIOException failed) {

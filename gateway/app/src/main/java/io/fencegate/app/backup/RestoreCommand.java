@@ -18,6 +18,8 @@ import io.fencegate.assembly.registry.BackupHistory;
 import io.fencegate.assembly.registry.NewFloor;
 import io.fencegate.assembly.registry.StoredJournal;
 import io.fencegate.assembly.report.FailureText;
+import io.fencegate.assembly.restore.Completeness;
+import io.fencegate.assembly.restore.RestoredUp;
 import io.fencegate.assembly.restore.RulesChange;
 import io.fencegate.assembly.role.StoppedSequencer;
 import io.fencegate.client.FencegateClient;
@@ -29,15 +31,19 @@ import io.fencegate.journal.JournalConfig;
 import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.JournalRestore;
 import io.fencegate.journal.backup.Backups;
+import io.fencegate.journal.backup.Manifest;
 import io.fencegate.journal.backup.UnusableDirectoryException;
+import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
+import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.storage.PartitionFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,7 +69,7 @@ import picocli.CommandLine.Parameters;
             "  $ fencegate restore /backup/fencegate --rules-only --credentials root.login",
             "",
             "Exit codes: 0 restored; 1 the sequencer refused the lease or, with --rules-only, the rules, or has others; 2 invalid usage, no backup, a journal is in"
-                    + " the way, the floor is too low, or the disk is full; 3 sequencer unreachable; 4 the backup is"
+                    + " the way, the floor is too low, the clock is wrong, or the disk is full; 3 sequencer unreachable; 4 the backup is"
                     + " incomplete or damaged."
         })
 public final class RestoreCommand extends ClientCommand {
@@ -133,6 +139,10 @@ public final class RestoreCommand extends ClientCommand {
         if (isRulesOnly) {
             return rules.runAlone(backup, json());
         }
+        return restoreJournal(settings, directory, rules);
+    }
+
+    private int restoreJournal(final Configuration settings, final Path directory, final RulesRestore rules) {
         PartitionDirectories.requireOneGateway(directory);
         GatewayDirectory.requireSingle(directory);
         final JournalConfig journal = new JournalConfig(
@@ -150,6 +160,8 @@ public final class RestoreCommand extends ClientCommand {
                 journalOfBackup = Backups.journalOf(restore.backup());
                 acquireFloor(settings, directory);
             }
+            final boolean losesLeases = markIfSequencerIsLost(settings, directory);
+            final Optional<String> doubt = Completeness.doubtOf(Manifest.read(restore.backup()));
             try (Progress progress = Progress.start(terminal(), "copying the backup")) {
                 restore.run(new Floor(floor), progress::update);
             }
@@ -160,7 +172,12 @@ public final class RestoreCommand extends ClientCommand {
             printResult(
                     restore,
                     journal.directory(),
-                    isDrill ? RulesChange.Result.NONE : rules.runAfterJournal(restore.backup()));
+                    isDrill ? RulesChange.Result.NONE : rules.runAfterJournal(restore.backup()),
+                    doubt.isEmpty());
+            doubt.map(RestoreNotices::ofDoubt).ifPresent(terminal()::printNotice);
+            if (losesLeases) {
+                terminal().printNotice(RestoreNotices.ofDelay(LeaseSettings.GRANT_DELAY_SAFE_MS));
+            }
             return ExitCode.DONE.code();
         } catch (final FloorMissingException tooLow) {
             throw new CommandException(
@@ -228,15 +245,10 @@ public final class RestoreCommand extends ClientCommand {
             return;
         }
         final boolean isExternal = settings.get(Settings.TOKENS_ISSUER).isExternal();
-        // A directory that was lost has no record of its partitions.
-        final Path lost = PartitionDirectories.indexOf(own).isPresent() ? own.getParent() : own;
+        final Path lost = outerOfLost(own);
         if (!isExternal && StoppedSequencer.isLost(settings, lost)) {
             floor = NewFloor.withoutSequencer(journalOfBackup, new TerminalListener(terminal()))
                     .token();
-            terminal()
-                    .printNotice(
-                            "a new sequencer does not know the old leases. If holders may still run, add"
-                                    + " --set sequencer.grant.delay=DURATION to the next fencegate up, above the longest TTL in use");
             return;
         }
         if (isExternal || !StoppedSequencer.isIn(settings, directory)) {
@@ -254,7 +266,30 @@ public final class RestoreCommand extends ClientCommand {
         }
     }
 
-    private void printResult(final JournalRestore restore, final Path journal, final RulesChange.Result rules) {
+    /** Comes before the copy, so that no crash leaves a journal without the mark. */
+    private boolean markIfSequencerIsLost(final Configuration settings, final Path own) throws IOException {
+        final Path outer = outerOfLost(own);
+        if (isDrill
+                || hasSequencer()
+                || settings.get(Settings.TOKENS_ISSUER).isExternal()
+                || StoppedSequencer.isIn(settings, outer)) {
+            return false;
+        }
+        new JournalDirectory(outer).make();
+        RestoredUp.mark(outer);
+        return true;
+    }
+
+    /** Returns the directory of {@code up}. One that was lost has no record of its partitions. */
+    private static Path outerOfLost(final Path own) {
+        return PartitionDirectories.indexOf(own).isPresent() ? own.getParent() : own;
+    }
+
+    private void printResult(
+            final JournalRestore restore,
+            final Path journal,
+            final RulesChange.Result rules,
+            final boolean isComplete) {
         terminal()
                 .print(
                         json()
@@ -265,10 +300,12 @@ public final class RestoreCommand extends ClientCommand {
                                                                 restore.backup().toString())
                                                         .put("position", restore.position())
                                                         .putExact("floor", floor)
-                                                        .put("journal", journal.toString()),
+                                                        .put("journal", journal.toString())
+                                                        .put("complete", isComplete),
                                                 rules)
                                         .toString()
                                 : "RESTORED backup=" + restore.backup() + " position=" + restore.position() + " floor="
-                                        + floor + " journal=" + journal + rules.text());
+                                        + floor + " journal=" + journal + rules.text()
+                                        + (isComplete ? "" : " complete=false"));
     }
 }

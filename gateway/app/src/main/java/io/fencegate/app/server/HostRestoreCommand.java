@@ -1,5 +1,6 @@
 package io.fencegate.app.server;
 
+import io.fencegate.app.backup.RestoreNotices;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
@@ -14,8 +15,6 @@ import io.fencegate.assembly.restore.ClusterRestore;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.codecs.text.NameText;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -40,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "  $ fencegate server restore /srv/fg --dir /srv/fg --config fencegate.properties",
             "",
             "Exit codes: 0 restored; 1 a host of the old cluster is running; 2 invalid usage or configuration, no"
-                    + " backup or journal, a directory is in use, or the disk is full; 4 the source is damaged."
+                    + " backup or journal, a directory is in use, the clock is wrong, or the disk is full; 4 the source is damaged."
         })
 public final class HostRestoreCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -66,8 +65,9 @@ public final class HostRestoreCommand implements Callable<Integer> {
     @Option(
             names = "--grant-delay",
             paramLabel = "TIME",
-            description = "How long the cluster grants nothing. Default: a little more than the longest TTL that SOURCE"
-                    + " has recorded, or than 24h if it has no record.")
+            description = "How long the cluster grants nothing. Default: a minute more than the longest"
+                    + " possible TTL of 24h. Pass the longest TTL that the lost cluster has granted, plus the time that a"
+                    + " holder needs to stop. fencegate sequencer grant-delay changes it later.")
     private String grantDelay;
 
     public HostRestoreCommand(final Terminal terminal) {
@@ -96,14 +96,15 @@ public final class HostRestoreCommand implements Callable<Integer> {
                         configuration, options.directory(terminal), node, new TerminalListener(terminal))
                 .run(source.toAbsolutePath().normalize(), given);
         print(result);
-        explainDelay(result, given.isPresent());
+        result.doubt().map(RestoreNotices::ofDoubt).ifPresent(terminal::printNotice);
+        terminal.printNotice(RestoreNotices.ofDelay(result.grantDelayMs()));
         if (!result.hasRules()) {
             terminal.printNotice("warning: the source lacks the sequencer's access rules and limits, so only the"
                     + " operator has rights. Once the cluster runs, add them by hand, or from a backup with: fencegate"
                     + " restore BACKUP --rules-only");
         }
         terminal.printNotice("the cluster forms once fencegate server runs on all its hosts; the others must start with"
-                + " empty directories. If SQL tables or files check tokens, see docs/operate/recovery.md");
+                + " empty directories");
         return ExitCode.DONE.code();
     }
 
@@ -115,34 +116,13 @@ public final class HostRestoreCommand implements Callable<Integer> {
                 .put("position", result.position())
                 .putExact("floor", result.floor())
                 .put("grantDelayMs", result.grantDelayMs())
-                .put("rules", rules);
+                .put("rules", rules)
+                .put("complete", result.doubt().isEmpty());
         terminal.print(
                 output.json()
                         ? json.toString()
                         : NameText.printable("RESTORED source=" + result.source() + " position=" + result.position()
                                 + " floor=" + result.floor() + " grantDelayMs=" + result.grantDelayMs() + " rules="
-                                + rules));
-    }
-
-    private void explainDelay(final ClusterRestore.Result result, final boolean isGiven) {
-        final String delay = "the cluster grants nothing for its first " + textOf(result.grantDelayMs());
-        if (result.ttlLongestMs().isEmpty()) {
-            terminal.printNotice(
-                    isGiven
-                            ? delay
-                            : "warning: " + delay + ", because the source has no record of the TTLs in use. If you know"
-                                    + " the longest, run this command again with a --grant-delay above it");
-            return;
-        }
-        final long ttlMs = result.ttlLongestMs().getAsLong();
-        terminal.printNotice(
-                result.grantDelayMs() < ttlMs
-                        ? "warning: " + delay + ", but a TTL of " + textOf(ttlMs) + " was in use. Stop all earlier"
-                                + " holders first"
-                        : delay + (ttlMs == 0 ? "" : "; the longest TTL in use was " + textOf(ttlMs)));
-    }
-
-    private static String textOf(final long ms) {
-        return Duration.ofMillis(ms).toString().substring("PT".length()).toLowerCase(Locale.ROOT);
+                                + rules + (result.doubt().isEmpty() ? "" : " complete=false")));
     }
 }

@@ -11,6 +11,7 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.restore.RestoredUp;
 import io.fencegate.assembly.role.SequencerSize;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -91,7 +92,8 @@ public final class UpCommand extends ServerCommand {
 
     @Override
     protected Configuration withDefaults(final Configuration configuration, final Path directory) {
-        return SequencerSize.withDefault(configuration, directory, ClusterSize.ONE);
+        return RestoredUp.withGrantDelay(
+                SequencerSize.withDefault(configuration, directory, ClusterSize.ONE), directory);
     }
 
     @Override

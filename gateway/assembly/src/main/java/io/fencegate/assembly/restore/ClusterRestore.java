@@ -16,12 +16,12 @@ import io.fencegate.assembly.report.Wait;
 import io.fencegate.assembly.secret.Admissions;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.grant.Partition;
-import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.backup.UnusableDirectoryException;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
+import io.fencegate.sequencer.charter.LeaseSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,12 +40,6 @@ import java.util.stream.Stream;
  * <p>Runs on the main thread.
  */
 public final class ClusterRestore {
-    /** The default TTL, which any client may have begun to use since the evidence was recorded. */
-    private static final long TTL_MIN_MS = 30_000;
-
-    private static final long MARGIN_MIN_MS = 10_000;
-    private static final long MARGIN_MAX_MS = 60_000;
-
     private final Configuration configuration;
     private final Path directory;
     private final AssemblyListener listener;
@@ -57,11 +51,11 @@ public final class ClusterRestore {
      *
      * @param source the backup, or the surviving data directory
      * @param position of the journal's last record
-     * @param ttlLongestMs empty if the source has no evidence
      * @param hasRules whether the source has the sequencer's access rules and limits
+     * @param doubt why the source may lack acknowledged writes, or empty if it is complete
      */
     public record Result(
-            Path source, long position, long floor, long grantDelayMs, OptionalLong ttlLongestMs, boolean hasRules) {}
+            Path source, long position, long floor, long grantDelayMs, boolean hasRules, Optional<String> doubt) {}
 
     /** Prepares the restore of the host with the index {@code node}, without touching its data directory. */
     public ClusterRestore(
@@ -71,12 +65,6 @@ public final class ClusterRestore {
         this.listener = listener;
         staging = new RestoreStaging(directory);
         staged = new Site(configuration, staging.path(), OptionalInt.of(node));
-    }
-
-    /** Returns the delay that covers a TTL, and a tenth more for its holder to stop. Without evidence it covers any. */
-    public static long delayCovering(final OptionalLong ttlLongestMs) {
-        final long ttlMs = Math.max(TTL_MIN_MS, ttlLongestMs.orElse(LeaseLimits.TTL_MAX_MS));
-        return ttlMs + Math.min(MARGIN_MAX_MS, Math.max(MARGIN_MIN_MS, ttlMs / 10));
     }
 
     /**
@@ -133,17 +121,15 @@ public final class ClusterRestore {
         if (!source.successors().isEmpty() && given.isEmpty()) {
             throw new AssemblyException(
                     FailureKind.INVALID,
-                    "this host had left its cluster, and lacks the writes and the TTLs since then, so nothing was restored:"
+                    "this host had left its cluster, and lacks the writes since then, so nothing was restored:"
                             + " dir=" + source.home() + " laterHosts=" + String.join(",", source.successors())
                             + "; restore one of those, or a newer backup. To use it anyway, pass a --grant-delay above the"
                             + " longest TTL");
         }
-        // The data that a backup replaces may know of later tokens and TTLs.
-        final RestoreInfo info = source.info().ttlsMs().isEmpty() || own.isEmpty()
-                ? source.info()
-                : source.info().withTtls(own.get().info().ttlsMs());
+        final RestoreInfo info = source.info();
+        // No source knows the TTLs that were used after it.
         final long delayMs = given.orElse(
-                Math.max(delayCovering(info.ttlLongestMs()), configuration.get(Settings.SEQUENCER_GRANT_DELAY)));
+                Math.max(LeaseSettings.GRANT_DELAY_SAFE_MS, configuration.get(Settings.SEQUENCER_GRANT_DELAY)));
         final BackupHistory history = new BackupHistory(source.home(), listener::onNotice);
         final Floor floor = NewFloor.ofLostCluster(
                 Stream.concat(Stream.of(source), own.stream())
@@ -157,18 +143,12 @@ public final class ClusterRestore {
         }
         staged.stored().onRestored();
         DataDirectory.markJournal(staging.path());
-        new RestoreInfo(configuration.get(Settings.SEQUENCER_MEMBERS), info.ttlsMs(), info.rules())
-                .write(staging.path());
+        new RestoreInfo(configuration.get(Settings.SEQUENCER_MEMBERS), info.rules()).write(staging.path());
         RestoreRequest.store(staging.path(), delayMs);
         history.record(floor.token());
         warnOfUnknownPrincipals(SequencerRules.parse(info.rules()));
         return new Result(
-                source.home(),
-                position,
-                floor.token(),
-                delayMs,
-                info.ttlLongestMs(),
-                !info.rules().isEmpty());
+                source.home(), position, floor.token(), delayMs, !info.rules().isEmpty(), source.doubt());
     }
 
     private void requireUsable(final RestoreSource source) {

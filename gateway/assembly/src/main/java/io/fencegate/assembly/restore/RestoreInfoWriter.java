@@ -11,7 +11,6 @@ import io.fencegate.sequencer.counters.SequencerCounters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,8 @@ public final class RestoreInfoWriter implements AutoCloseable {
         try {
             current = RestoreInfo.read(directory);
         } catch (final IOException unusable) {
-            listener.onBackgroundEvent(Event.warning("earlier TTLs are forgotten: " + FailureText.describe(unusable)));
+            listener.onBackgroundEvent(
+                    Event.warning("replacing the record for a restore: " + FailureText.describe(unusable)));
         }
     }
 
@@ -65,26 +65,18 @@ public final class RestoreInfoWriter implements AutoCloseable {
     }
 
     void update() {
-        final SequencerCounters node = counters.get();
-        current = new RestoreInfo(hosts.get(), current.ttlsMs(), rulesOf(node.operatorState()));
-        // While grants are withheld, the leases in use are those of a lost sequencer, which this node has not seen.
-        if (node.grantsWithheldMs() == 0) {
-            current = current.withTtls(Map.of(LocalDate.now(clock).toEpochDay(), node.takeTtlLongestMs()));
-        }
+        current = new RestoreInfo(hosts.get(), rulesOf(counters.get().operatorState()));
         if (current.equals(stored)) {
             return;
         }
         try {
-            synchronized (TtlHistory.LOCK) {
-                current = current.withTtls(TtlHistory.stored(directory).ttlsMs());
-                current.write(directory);
-            }
+            current.write(directory);
             stored = current;
             hasWarned = false;
         } catch (final IOException unwritable) {
             if (!hasWarned) {
                 listener.onBackgroundEvent(Event.warning(
-                        "cannot record the rules and TTLs for a restore: " + FailureText.describe(unwritable)));
+                        "cannot record the hosts and rules for a restore: " + FailureText.describe(unwritable)));
             }
             hasWarned = true;
         }

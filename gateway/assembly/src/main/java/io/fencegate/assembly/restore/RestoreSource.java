@@ -30,8 +30,9 @@ import java.util.stream.Stream;
  *
  * @param home the directory of the backup, or the data directory
  * @param journal the journal's directory
+ * @param doubt why it may lack acknowledged writes, or empty if it is complete
  */
-record RestoreSource(Path home, Path journal, boolean isBackup, RestoreInfo info) {
+record RestoreSource(Path home, Path journal, boolean isBackup, RestoreInfo info, Optional<String> doubt) {
     /**
      * Finds the newest backup, or else the longest journal, in a directory that the operator names.
      *
@@ -48,7 +49,9 @@ record RestoreSource(Path home, Path journal, boolean isBackup, RestoreInfo info
                 || backups.newest().isPresent()
                 || Files.exists(backups.lock())) {
             final Path backup = JournalRestore.prepare(given, target).backup();
-            return new RestoreSource(backup, Backups.journalOf(backup), true, RestoreInfo.of(Manifest.read(backup)));
+            final Manifest manifest = Manifest.read(backup);
+            return new RestoreSource(
+                    backup, Backups.journalOf(backup), true, RestoreInfo.of(manifest), Completeness.doubtOf(manifest));
         }
         return survivor(given, notices)
                 .orElseThrow(() -> new AssemblyException(
@@ -66,7 +69,8 @@ record RestoreSource(Path home, Path journal, boolean isBackup, RestoreInfo info
                 .map(journal -> {
                     final boolean isBare = journal.equals(directory) && !directory.endsWith("journal");
                     final Path home = isBare ? directory : RestoreInfo.homeOf(journal);
-                    return new RestoreSource(home, journal, false, infoIn(home, notices));
+                    return new RestoreSource(
+                            home, journal, false, infoIn(home, notices), Completeness.doubtOfStopped(journal));
                 });
     }
 
@@ -101,7 +105,7 @@ record RestoreSource(Path home, Path journal, boolean isBackup, RestoreInfo info
         try {
             return RestoreInfo.read(directory);
         } catch (final IOException unusable) {
-            notices.accept("warning: the host's rules and TTLs are left out: " + FailureText.describe(unusable));
+            notices.accept("warning: the host's rules are left out: " + FailureText.describe(unusable));
             return RestoreInfo.NONE;
         }
     }

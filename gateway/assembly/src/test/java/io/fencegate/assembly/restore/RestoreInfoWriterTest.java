@@ -15,12 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,32 +27,8 @@ class RestoreInfoWriterTest {
     private Path directory;
 
     @Test
-    void aTtlOutlivesRestartsAndCountsForThirtyFiveDaysOfService() throws IOException {
-        counters.onTtl(3_600_000);
-        writerOn(0).update();
-        for (int day = 100; day < 134; day++) {
-            counters.onTtl(60_000);
-            writerOn(day).update();
-        }
-        assertEquals(OptionalLong.of(3_600_000), RestoreInfo.read(directory).ttlLongestMs());
-
-        writerOn(134).update();
-
-        assertEquals(OptionalLong.of(60_000), RestoreInfo.read(directory).ttlLongestMs());
-    }
-
-    @Test
-    void aClusterThatWithholdsGrantsHasNoEvidenceOfItsOwn() throws IOException {
-        counters.onGrantsWithheld(1);
-
-        writerOn(0).update();
-
-        assertEquals(OptionalLong.empty(), RestoreInfo.read(directory).ttlLongestMs());
-    }
-
-    @Test
     void itWritesOnlyAChangeAndNeverEarlierRules() throws IOException {
-        final RestoreInfoWriter writer = writerOn(0);
+        final RestoreInfoWriter writer = writer();
         final AccessTable access = new AccessTable();
         access.bootstrap("root");
         counters.onOperatorState(access, new LiveLimits(LeaseLimits.DEFAULT));
@@ -76,29 +47,17 @@ class RestoreInfoWriterTest {
     }
 
     @Test
-    void aHostThatJoinsKeepsTheTtlsOfTheOthers(@TempDir final Path other) throws IOException {
-        new RestoreInfo(List.of("b:1"), Map.of(3L, 3_600_000L), List.of()).write(other);
-        final RestoreInfoWriter writer = writerOn(5);
-
-        TtlHistory.inherit(directory, TtlHistory.of(other) + "\nttl 3 50");
-        writer.update();
-
-        assertEquals(Map.of(3L, 3_600_000L, 5L, 0L), RestoreInfo.read(directory).ttlsMs());
-    }
-
-    @Test
     void aChangedDigitIsNoticed() throws IOException {
-        counters.onTtl(900_000);
-        writerOn(0).update();
+        writer().update();
         final Path file = directory.resolve(RestoreInfo.NAME);
 
-        Files.writeString(file, Files.readString(file).replace("900000", "100000"));
+        Files.writeString(file, Files.readString(file).replace("a:1", "a:2"));
 
         assertThrows(IOException.class, () -> RestoreInfo.read(directory));
     }
 
-    private RestoreInfoWriter writerOn(final int day) {
-        final Clock clock = Clock.fixed(Instant.EPOCH.plus(Duration.ofDays(day)), ZoneOffset.UTC);
-        return new RestoreInfoWriter(directory, () -> List.of("a:1"), () -> counters, clock, new RecordingListener());
+    private RestoreInfoWriter writer() {
+        return new RestoreInfoWriter(
+                directory, () -> List.of("a:1"), () -> counters, Clock.systemUTC(), new RecordingListener());
     }
 }

@@ -65,7 +65,7 @@ public final class CompletenessCheck {
                 .read()
                 .map(peers -> awaitMember(journal, peers, System.nanoTime() + timeout.toNanos()))
                 .orElse(Result.unknown(
-                        "this member is not running, or is of an earlier release, so it may be behind the others"));
+                        "this member is not running, or is restarting for a resize, so it may be behind the others"));
     }
 
     private static Result awaitMember(final Path journal, final Peers peers, final long deadlineNs) {
@@ -73,11 +73,12 @@ public final class CompletenessCheck {
         while (end.isEmpty() || !has(journal, end.get())) {
             if (System.nanoTime() - deadlineNs > 0) {
                 return Result.unknown(end.map(point -> behind(point.position()))
-                        .orElse("no member confirmed that it leads, so this member may be behind the others"));
+                        .orElse("no member confirmed that it leads, as after a crash or in the pause of a resize"));
             }
             LockSupport.parkNanos(RETRY_NS);
             if (end.isEmpty()) {
-                end = peers.confirmEnd();
+                // A resize changes the cluster's ID and its members.
+                end = new PeersFile(journal).read().orElse(peers).confirmEnd();
             }
         }
         return new Result(end.get().position(), Optional.empty());

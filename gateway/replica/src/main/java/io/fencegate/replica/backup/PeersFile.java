@@ -40,6 +40,11 @@ public final class PeersFile {
         }
     }
 
+    /** Returns whether the member runs, or has not stopped cleanly. */
+    public boolean exists() {
+        return Files.exists(file);
+    }
+
     public void delete() throws IOException {
         Files.deleteIfExists(file);
     }

@@ -98,7 +98,7 @@ final class BackupSteps {
             partition.awaitWrites(1);
         }
         final long acknowledged = partition.model().positionLast();
-        final Invocation backup = deployment.finish(start(node));
+        final Invocation backup = deployment.finish(start(node, gateway.isReplicated()));
         gateway.start();
         final boolean hasWarned = gateway.isReplicated() && backup.out().contains("\"complete\":false");
         compare(backup, hasWarned ? 0 : acknowledged);
@@ -194,7 +194,16 @@ final class BackupSteps {
     }
 
     private Invocation start(final Member node) {
-        return deployment.start("backup", node.disk().root(), target(), "--json");
+        return start(node, false);
+    }
+
+    private Invocation start(final Member node, final boolean mayBeIncomplete) {
+        return deployment.start(
+                "backup",
+                node.disk().root(),
+                target(),
+                "--json",
+                mayBeIncomplete ? List.of("--allow-incomplete") : List.of());
     }
 
     private BackupPause pause(final Invocation backup, final String step) {

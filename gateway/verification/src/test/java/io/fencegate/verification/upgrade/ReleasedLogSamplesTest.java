@@ -74,7 +74,7 @@ class ReleasedLogSamplesTest extends ReleasedSamples {
         Programs.fencegate("", "audit", "--verify", older.toString());
         call("", "restore", backups.toString(), floor);
         assertRecords("backup-000002.csv", directory, upToTheEndOf("backup-000002.csv"));
-        up("--nodes=1");
+        up("--nodes=1", "--set=sequencer.grant.delay=0s");
 
         assertOutputs();
         assertRefused("STALE_TOKEN", "late", "write", "kept-1", "--ticket", ticket("kept-1"));

@@ -79,7 +79,7 @@ class ReleasedSamplesTest extends ReleasedSamples {
         assertRecords("backup-000001.csv", older, "--to=36");
         call("", "restore", backups.toString(), floor);
         assertRecords("backup-000002.csv", directory, "--to=37");
-        up("--nodes=1");
+        up("--nodes=1", "--set=sequencer.grant.delay=0s");
 
         assertEquals("3\n", call("", "read", "kept-1"));
         assertEquals("1\n2\n3\n4\n", call("", "read", "kept-2", "--all", "--from=14"));
