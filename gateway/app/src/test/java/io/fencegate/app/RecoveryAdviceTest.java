@@ -11,6 +11,7 @@ import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.core.checkin.CheckInState;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.grant.Partition;
+import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.registry.Stamp;
 import io.fencegate.replica.MemberConfig;
 import io.fencegate.sequencer.FreePorts;
@@ -295,20 +296,23 @@ class RecoveryAdviceTest {
         assertTrue(early.err().contains("a partition's directory is missing"), early.err());
         run(0, "new/partition1", "restore " + path("backups/partition1"));
         final Spawned standIn = ready(start("new", up));
+        assertTrue(run(1, "new", "acquire orders").err().contains("remainingMs=86"));
+        run(0, "new", "sequencer grant-delay 0s");
 
         assertStale("new", old);
         final String ofStandIn = acquireAndWrite("new");
         stop(standIn);
 
-        // This copy has no record of the first restore, so the estimate is no higher.
+        // This copy has no record of the first restore.
         shell("install -D -m 600 d/seal.key again/seal.key");
         for (final String partition : List.of("partition0", "partition1")) {
             run(0, "again/" + partition, "restore " + path("offsite/" + partition));
         }
-        ready(start("again", up));
+        ready(start("again", up + " --set sequencer.grant.delay=0s"));
         final InProcess write = run(1, "again", "write orders --ticket " + ofStandIn);
-        assertTrue((write.out() + write.err()).contains("BAD_SEAL"), write::toString);
-        acquireAndWrite("again");
+        assertTrue((write.out() + write.err()).contains("STALE_TOKEN"), write::toString);
+        assertTrue(Ticket.parse(acquireAndWrite("again")).token()
+                > Ticket.parse(ofStandIn).token());
     }
 
     private Spawned startSequencer() throws IOException {

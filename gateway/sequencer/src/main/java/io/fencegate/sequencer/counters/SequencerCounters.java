@@ -34,7 +34,6 @@ public final class SequencerCounters implements LoginCounters {
     private final AtomicLong grantDelayWantedMs = new AtomicLong();
     private final AtomicLong grantsWithheldMs = new AtomicLong();
     private final AtomicBoolean isRestoring = new AtomicBoolean();
-    private final AtomicLong ttlLongestMs = new AtomicLong();
     private final AtomicReference<OperatorState> operatorState = new AtomicReference<>();
     private final AtomicLong leaseEvents = new AtomicLong();
     private final AtomicLong bootstrapped = new AtomicLong();
@@ -338,18 +337,6 @@ public final class SequencerCounters implements LoginCounters {
     /** Records whether a restore is unfinished. */
     public void onRestoring(final boolean value) {
         isRestoring.set(value);
-    }
-
-    /** Returns the longest TTL of a lease since the previous call, in milliseconds, or 0. */
-    public long takeTtlLongestMs() {
-        return ttlLongestMs.getAndSet(0);
-    }
-
-    /** Records the TTL of a lease. */
-    public void onTtl(final long ttlMs) {
-        if (ttlMs > ttlLongestMs.get()) {
-            ttlLongestMs.set(ttlMs);
-        }
     }
 
     /** Returns the latest proof in the log that the sequencer was rolled back. */

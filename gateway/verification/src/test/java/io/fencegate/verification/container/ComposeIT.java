@@ -32,7 +32,7 @@ final class ComposeIT {
                     + " openssl s_client -quiet -connect $0:7379 -CAfile /etc/fencegate/tls/tls.crt"
                     + " -verify_hostname $0 -verify_return_error";
     private static final String ROLES_PAGE = "docs/reference/role-procedures.md";
-    private static final String BACK_UP = "rm -rf /tmp/backup && fencegate backup . /tmp/backup --require-complete >&2"
+    private static final String BACK_UP = "rm -rf /tmp/backup && fencegate backup . /tmp/backup >&2"
             + " && tar -cS -C /tmp backup && rm -r /tmp/backup";
     private static final String RESTORE =
             "fencegate restore /tmp/backup --dir restored && fencegate journal import restored --dir .";
