@@ -12,17 +12,20 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.agrona.BitUtil;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Reads the archive's catalog and verifies its checksums, which Aeron writes but does not check at start-up. It also
- * stores the ends of the recordings that a kill has left open.
+ * repairs what a crash leaves: recordings without an end, and an unfinished last entry. Not thread-safe.
  */
 final class CatalogFile {
     static final String NAME = "archive.catalog";
@@ -30,11 +33,23 @@ final class CatalogFile {
     private static final int HEADER = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
     private static final int ALIGNMENT = BitUtil.CACHE_LINE_LENGTH;
 
-    private CatalogFile() {}
+    private static final Pattern SEGMENT = Pattern.compile("(\\d{1,18})-\\d+\\.rec");
 
-    /** Returns the recordings that have not been purged, by ID. */
-    static Map<Long, Recording> read(final Path file) throws IOException {
-        final ByteBuffer bytes = StoredBytes.read(file);
+    private final Map<Long, Recording> recordings = new TreeMap<>();
+    private final Path file;
+    private final ByteBuffer bytes;
+    private final long nextId;
+
+    /** The ID after that of the last complete entry. */
+    private long count;
+
+    /** The offset after the last complete entry. */
+    private int end = CatalogHeaderDecoder.BLOCK_LENGTH;
+
+    /** Reads and verifies the file, and does not change it. */
+    CatalogFile(final Path file) throws IOException {
+        this.file = file;
+        bytes = StoredBytes.read(file);
         final CatalogHeaderDecoder header = new CatalogHeaderDecoder()
                 .wrap(
                         new UnsafeBuffer(bytes),
@@ -46,30 +61,39 @@ final class CatalogFile {
                 || header.alignment() != ALIGNMENT) {
             throw new CorruptFileException(file, "invalid or missing header");
         }
-        final Map<Long, Recording> recordings = new TreeMap<>();
-        long count = 0;
-        int offset = CatalogHeaderDecoder.BLOCK_LENGTH;
-        while (offset + HEADER <= bytes.capacity() && bytes.getInt(offset) != 0) {
-            final int length = bytes.getInt(offset);
-            if (length < RecordingDescriptorDecoder.BLOCK_LENGTH
-                    || length > bytes.capacity() - offset - HEADER
-                    || (HEADER + length) % ALIGNMENT != 0) {
-                throw new CorruptFileException(file, "invalid entry length at offset " + offset);
+        nextId = header.nextRecordingId();
+        try {
+            while (end + HEADER <= bytes.capacity() && bytes.getInt(end) != 0) {
+                readEntry();
             }
-            final int state = bytes.getInt(offset + RecordingDescriptorHeaderDecoder.stateEncodingOffset());
-            if (state == RecordingState.VALID.value()) {
-                final Recording recording = entry(file, bytes, offset);
-                recordings.put(recording.id(), recording);
-            } else if (state != RecordingState.INVALID.value() && state != RecordingState.DELETED.value()) {
-                throw new CorruptFileException(file, "invalid entry state at offset " + offset);
+            if (nextId != count) {
+                throw new CorruptFileException(file, "has " + count + " of " + nextId + " recordings");
             }
-            count = bytes.getLong(offset + HEADER + RecordingDescriptorDecoder.recordingIdEncodingOffset()) + 1;
-            offset += HEADER + length;
+        } catch (final CorruptFileException invalid) {
+            if (!mayBeUnfinished()) {
+                throw invalid;
+            }
         }
-        if (header.nextRecordingId() != count) {
-            throw new CorruptFileException(file, "has " + count + " of " + header.nextRecordingId() + " recordings");
-        }
+    }
+
+    /** Returns the recordings that have not been purged, by ID. */
+    Map<Long, Recording> recordings() {
         return recordings;
+    }
+
+    /**
+     * Takes back a new entry that a crash has interrupted. {@code Catalog.addNewRecording} writes the entry's fields and
+     * the header's next ID one by one, and Aeron refuses to start if they disagree. No upstream fix is known.
+     */
+    void eraseUnfinishedEntry() throws IOException {
+        if ((nextId != count || !StoredBytes.isZero(bytes, end, bytes.capacity())) && mayBeUnfinished()) {
+            int limit = bytes.capacity();
+            while (limit > end && bytes.get(limit - 1) == 0) {
+                limit--;
+            }
+            write(end, ByteBuffer.allocate(limit - end));
+            write(CatalogHeaderDecoder.nextRecordingIdEncodingOffset(), bytesOf(count));
+        }
     }
 
     /**
@@ -79,20 +103,59 @@ final class CatalogFile {
      *
      * <p>As in Aeron, the entry keeps its checksum. So this is one atomic write, and the next start verifies the end again.
      */
-    static void storeStop(final Path file, final Recording recording, final long stop) throws IOException {
-        final ByteBuffer bytes =
-                ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(0, stop);
+    void storeStop(final Recording recording, final long stop) throws IOException {
+        write(
+                recording.entryOffset() + HEADER + RecordingDescriptorDecoder.stopPositionEncodingOffset(),
+                bytesOf(stop));
+    }
+
+    private void write(final int offset, final ByteBuffer source) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.position(
-                    recording.entryOffset() + HEADER + RecordingDescriptorDecoder.stopPositionEncodingOffset());
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
+            channel.position(offset);
+            while (source.hasRemaining()) {
+                channel.write(source);
             }
             channel.force(false);
         }
     }
 
-    private static Recording entry(final Path file, final ByteBuffer bytes, final int offset) {
+    private static ByteBuffer bytesOf(final long value) {
+        return ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(0, value);
+    }
+
+    /** The archive creates a recording's first segment only when its entry is complete and synced. */
+    private boolean mayBeUnfinished() throws IOException {
+        if (nextId != count && nextId != count + 1) {
+            return false;
+        }
+        try (Stream<Path> files = Files.list(file.getParent())) {
+            return files.map(any -> SEGMENT.matcher(any.getFileName().toString()))
+                    .noneMatch(segment -> segment.matches() && Long.parseLong(segment.group(1)) >= count);
+        }
+    }
+
+    private void readEntry() {
+        final int length = bytes.getInt(end);
+        if (length < RecordingDescriptorDecoder.BLOCK_LENGTH
+                || length > bytes.capacity() - end - HEADER
+                || (HEADER + length) % ALIGNMENT != 0) {
+            throw new CorruptFileException(file, "invalid entry length at offset " + end);
+        }
+        final long id = bytes.getLong(end + HEADER + RecordingDescriptorDecoder.recordingIdEncodingOffset());
+        if (id >= nextId) {
+            throw new CorruptFileException(file, "has recording " + id + ", but its next ID is " + nextId);
+        }
+        final int state = bytes.getInt(end + RecordingDescriptorHeaderDecoder.stateEncodingOffset());
+        if (state == RecordingState.VALID.value()) {
+            recordings.put(id, entry(end));
+        } else if (state != RecordingState.INVALID.value() && state != RecordingState.DELETED.value()) {
+            throw new CorruptFileException(file, "invalid entry state at offset " + end);
+        }
+        count = id + 1;
+        end += HEADER + length;
+    }
+
+    private Recording entry(final int offset) {
         final int body = offset + HEADER;
         final RecordingDescriptorDecoder entry = new RecordingDescriptorDecoder()
                 .wrap(

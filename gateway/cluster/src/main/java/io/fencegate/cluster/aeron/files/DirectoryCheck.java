@@ -25,6 +25,10 @@ public final class DirectoryCheck {
     private final Path archive;
     private final Path index;
     private final Path catalog;
+
+    /** Null before the archive's first start. */
+    private final CatalogFile catalogFile;
+
     private final List<IndexEntry> entries;
     private final Map<Long, Recording> recordings;
     private final Map<Long, Long> ends = new TreeMap<>();
@@ -38,7 +42,8 @@ public final class DirectoryCheck {
         if (bytes.capacity() % IndexEntry.LENGTH != 0 || !entries.stream().allMatch(IndexEntry::isWellFormed)) {
             throw new CorruptFileException(index, "an entry is invalid or truncated");
         }
-        recordings = entries.isEmpty() && !Files.exists(catalog) ? Map.of() : CatalogFile.read(catalog);
+        catalogFile = entries.isEmpty() && !Files.exists(catalog) ? null : new CatalogFile(catalog);
+        recordings = catalogFile == null ? Map.of() : catalogFile.recordings();
     }
 
     /**
@@ -80,11 +85,17 @@ public final class DirectoryCheck {
         for (final RecordingScan scan : scans) {
             scan.eraseTornFrame();
         }
-        // This comes last, because a recording with a stored end must have all its frames on disk, and none that is
-        // torn.
+        if (catalogFile != null) {
+            repairCatalog();
+        }
+    }
+
+    /** Comes last, because a recording with a stored end must have all its frames on disk, and none that is torn. */
+    private void repairCatalog() throws IOException {
+        catalogFile.eraseUnfinishedEntry();
         for (final Recording recording : recordings.values()) {
             if (recording.isOpen()) {
-                CatalogFile.storeStop(catalog, recording, ends.get(recording.id()));
+                catalogFile.storeStop(recording, ends.get(recording.id()));
             }
         }
     }

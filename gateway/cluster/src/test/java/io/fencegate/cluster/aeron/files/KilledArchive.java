@@ -51,7 +51,7 @@ final class KilledArchive {
             add(catalog, start, ConsensusModule.Configuration.logStreamId());
         }
         openCatalog = Files.readAllBytes(directory.resolve(CatalogFile.NAME));
-        log = CatalogFile.read(directory.resolve(CatalogFile.NAME)).get(1L);
+        log = new CatalogFile(directory.resolve(CatalogFile.NAME)).recordings().get(1L);
     }
 
     static boolean isPadding(final byte[] frame) {
@@ -108,6 +108,13 @@ final class KilledArchive {
         Files.write(directory.resolve(CatalogFile.NAME), openCatalog, StandardOpenOption.WRITE);
     }
 
+    /** Adds a recording, and returns its ID. */
+    long addSnapshot() throws Exception {
+        try (AutoCloseable catalog = openCatalog()) {
+            return add(catalog, 0, ConsensusModule.Configuration.snapshotStreamId());
+        }
+    }
+
     /** Opens the catalog as a starting archive does, and returns the log's stop position. */
     long stopInAeron() throws Exception {
         try (AutoCloseable catalog = openCatalog()) {
@@ -153,10 +160,10 @@ final class KilledArchive {
                 directory.toFile(), null, 0, CATALOG_LENGTH, SystemEpochClock.INSTANCE, checksum, buffer);
     }
 
-    private static void add(final Object catalog, final long start, final int streamId)
+    private static long add(final Object catalog, final long start, final int streamId)
             throws ReflectiveOperationException {
         final String channel = "aeron:ipc";
-        call(
+        return (long) call(
                 catalog,
                 "addNewRecording",
                 start,

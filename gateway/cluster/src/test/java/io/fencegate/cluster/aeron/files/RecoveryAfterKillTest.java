@@ -1,9 +1,11 @@
 package io.fencegate.cluster.aeron.files;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.archive.codecs.CatalogHeaderDecoder;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.protocol.DataHeaderFlyweight;
@@ -11,6 +13,7 @@ import io.fencegate.cluster.integrity.CorruptFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -96,6 +99,42 @@ class RecoveryAfterKillTest {
         log.append(log.framesOf(HEADER).get(0));
 
         assertThrows(CorruptFileException.class, () -> DirectoryCheck.verify(archive, cluster, cluster));
+    }
+
+    /** A kill or a power cut can leave any of the header, the entry's header and the two halves of its body. */
+    @Test
+    void anUnfinishedEntryIsTakenBackUnlessItHasASegment() throws Exception {
+        final KilledArchive log = new KilledArchive(archive, 0);
+        log.append(log.framesOf(HEADER).get(0));
+        assertOpens(log);
+        final Path catalog = archive.resolve(CatalogFile.NAME);
+        final byte[] before = Files.readAllBytes(catalog);
+        final long id = log.addSnapshot();
+        final byte[] after = Files.readAllBytes(catalog);
+        final int header = CatalogHeaderDecoder.BLOCK_LENGTH;
+        final int entry = header + Arrays.mismatch(before, header, before.length, after, header, after.length);
+        final int[][] parts = {{0, header}, {entry, HEADER}, {entry + HEADER, 64}, {entry + HEADER + 64, 64}};
+
+        for (int written = 1; written < (1 << parts.length) - 1; written++) {
+            final byte[] torn = before.clone();
+            for (int part = 0; part < parts.length; part++) {
+                if ((written & 1 << part) != 0) {
+                    System.arraycopy(after, parts[part][0], torn, parts[part][0], parts[part][1]);
+                }
+            }
+            Files.write(catalog, torn);
+            if ((written & 0b11) != 0) {
+                final Path segment = Files.createFile(archive.resolve(id + "-0.rec"));
+                assertThrows(CorruptFileException.class, () -> DirectoryCheck.verify(archive, cluster, cluster));
+                assertArrayEquals(torn, Files.readAllBytes(catalog));
+                Files.delete(segment);
+            }
+
+            DirectoryCheck.verify(archive, cluster, cluster);
+
+            assertArrayEquals(before, Files.readAllBytes(catalog), "parts=" + written);
+            assertEquals(id, log.addSnapshot());
+        }
     }
 
     /** The archive creates a segment's file, and then sets its length. */
