@@ -13,13 +13,15 @@ enum FaultKind {
     CLOCK_STEP(
             4, 4, ProcessFaults::clockStep, "a host's clock steps by 30 s to an hour, in either direction, and back"),
     MINORITY_PARTITION(
-            5, 5, NetworkFaults::minorityPartition, "a minority is cut off from the other hosts, but not from clients"),
+            4, 4, NetworkFaults::minorityPartition, "a minority is cut off from the other hosts, but not from clients"),
     MAJORITY_PARTITION(
             4, 4, NetworkFaults::majorityPartition, "a minority and the clients are cut off from the majority"),
     SPLIT(4, 0, NetworkFaults::split, "no host reaches a majority, and clients reach every host"),
-    ONE_WAY(4, 4, NetworkFaults::oneWay, "a host receives everything, and nothing that it sends arrives"),
-    SLOW_LINK(4, 4, NetworkFaults::slowLink, "a host's link carries 1 kB/s"),
-    PACKET_LOSS(6, 5, NetworkFaults::packetLoss, "a host's link loses 5 to 30% of its packets"),
+    ONE_WAY(3, 3, NetworkFaults::oneWay, "a host receives everything, and nothing that it sends arrives"),
+    SEND_ERROR(2, 2, NetworkFaults::sendError, "firewalls refuse to send to a host, and the host's own to send at all"),
+    NO_ROUTE(2, 2, NetworkFaults::noRoute, "nobody has a route to a host, and a member on another host restarts"),
+    SLOW_LINK(3, 3, NetworkFaults::slowLink, "a host's link carries 1 kB/s"),
+    PACKET_LOSS(5, 4, NetworkFaults::packetLoss, "a host's link loses 5 to 30% of its packets"),
     DISK_FULL(2, 2, DiskFaults::fill, "a member's disk has no free space"),
     WIPE(2, 2, DiskFaults::wipe, "a member is killed and its disk is erased"),
     CORRUPT(2, 2, DiskFaults::corrupt, "a member is killed and its Raft log or journal is damaged"),

@@ -1,5 +1,6 @@
 package io.fencegate.verification.network;
 
+import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.host.Network;
 import java.util.List;
 
@@ -35,6 +36,28 @@ final class NetworkFaults {
     static void oneWay(final Injection fault) {
         network(fault).drop(List.of(fault.target().id()), everyoneElse(fault), 100);
         fault.holdAndExpectService();
+        network(fault).heal();
+    }
+
+    static void sendError(final Injection fault) {
+        final List<Integer> target = List.of(fault.target().id());
+        network(fault).refuse(everyoneElse(fault), target);
+        network(fault).refuse(target, everyoneElse(fault));
+        fault.holdAndExpectService();
+        network(fault).heal();
+    }
+
+    /** The restarted member must open its sockets without the route. */
+    static void noRoute(final Injection fault) {
+        network(fault).blackhole(everyoneElse(fault), fault.target().id());
+        fault.holdAndExpectService();
+        final Member other = fault.cluster().members().stream()
+                .filter(member -> member != fault.target())
+                .findFirst()
+                .orElseThrow();
+        other.kill();
+        other.start();
+        fault.workload().awaitService();
         network(fault).heal();
     }
 

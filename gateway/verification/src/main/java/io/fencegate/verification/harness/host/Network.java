@@ -22,6 +22,7 @@ public final class Network {
 
     private final Set<Integer> filtered = new HashSet<>();
     private final Set<Integer> throttled = new HashSet<>();
+    private final Set<Integer> blackholed = new HashSet<>();
 
     private final IntFunction<String> linkAddress;
     private final Tunnels tunnels;
@@ -126,22 +127,36 @@ public final class Network {
 
     /** Drops a percentage of the packets in one direction. They are dropped on arrival, so senders get no error. */
     public void drop(final List<Integer> from, final List<Integer> to, final int percent) {
-        final String sources = from.stream().map(linkAddress::apply).collect(Collectors.joining(", "));
         final String share = percent == 100 ? "" : " numgen random mod 100 lt " + percent;
-        to.forEach(host -> filter(host, "ip saddr { " + sources + " }" + share));
+        to.forEach(host -> filter(host, "input", "ip saddr " + setOf(from) + share));
+    }
+
+    /** Drops all packets in one direction as they leave, so each send fails. */
+    public void refuse(final List<Integer> from, final List<Integer> to) {
+        from.forEach(host -> filter(host, "output", "ip daddr " + setOf(to)));
+    }
+
+    /** Gives hosts a blackhole route to another, so each send and each connect fails. */
+    public void blackhole(final List<Integer> from, final int to) {
+        blackholed.addAll(from);
+        from.forEach(host -> run(host, "ip route add blackhole " + linkAddress.apply(to)));
     }
 
     /** Drops the packets from one host to a TCP port of another. */
     public void block(final int from, final int to, final int port) {
-        filter(to, "ip saddr " + linkAddress.apply(from) + " tcp dport " + port);
+        filter(to, "input", "ip saddr " + linkAddress.apply(from) + " tcp dport " + port);
     }
 
-    private void filter(final int host, final String match) {
+    private String setOf(final List<Integer> hosts) {
+        return hosts.stream().map(linkAddress::apply).collect(Collectors.joining(", ", "{ ", " }"));
+    }
+
+    private void filter(final int host, final String hook, final String match) {
         filtered.add(host);
         run(
                 host,
-                "nft add table inet faults ; add chain inet faults input { type filter hook input priority 0 ; } ;"
-                        + " add rule inet faults input " + match + " drop");
+                "nft add table inet faults ; add chain inet faults " + hook + " { type filter hook " + hook
+                        + " priority 0 ; } ; add rule inet faults " + hook + " " + match + " drop");
     }
 
     /** Limits a host's link to 1 kB/s in each direction. */
@@ -155,6 +170,8 @@ public final class Network {
     public void heal() {
         filtered.forEach(host -> run(host, "nft delete table inet faults"));
         filtered.clear();
+        blackholed.forEach(host -> run(host, "ip route flush type blackhole"));
+        blackholed.clear();
         for (final int host : throttled) {
             run(host, "tc qdisc delete dev eth0 root");
             run(CLIENTS, "tc qdisc delete dev port" + host + " root");
