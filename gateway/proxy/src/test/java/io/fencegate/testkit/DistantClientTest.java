@@ -114,7 +114,7 @@ class DistantClientTest {
         assertTrue(gate.lock(name).tryLock(0, TimeUnit.SECONDS));
         gate.lock(name).unlock();
         assertTrue(near.lock(name).tryLock());
-        assertFalse(gate.lock(name).throwOnOutage().tryLock(0, TimeUnit.SECONDS));
+        assertFalse(gate.lock(name).tryLock(0, TimeUnit.SECONDS));
         near.lock(name).unlock();
     }
 

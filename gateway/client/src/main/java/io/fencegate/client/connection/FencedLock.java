@@ -82,7 +82,8 @@ public class FencedLock implements Lock {
      * Waits for the lock as {@link #tryLock(long, TimeUnit)} does.
      *
      * @param wait the longest wait
-     * @return a handle that unlocks when it is closed, or empty if the time ran out
+     * @return a handle that unlocks when it is closed, or empty if the lock stayed taken
+     * @throws io.fencegate.client.error.NotReachableException if the time ran out while a server was unreachable
      * @throws InterruptedException if the thread is interrupted; no lease is left behind
      */
     public Optional<HeldLock> tryAcquire(final Duration wait) throws InterruptedException {
@@ -125,8 +126,10 @@ public class FencedLock implements Lock {
 
     /**
      * Waits for the lock for a limited time. If no server has responded by then, it waits up to one more second of silence, so
-     * that a short wait still acquires a free lock. It then logs a warning and returns false, unless
-     * {@link #throwOnOutage()} was called.
+     * that a short wait still acquires a free lock.
+     *
+     * @return false if the lock stayed taken
+     * @throws io.fencegate.client.error.NotReachableException if the time ran out while a server was unreachable
      */
     @Override
     public boolean tryLock(final long time, final TimeUnit unit) throws InterruptedException {
@@ -203,14 +206,11 @@ public class FencedLock implements Lock {
     }
 
     /**
-     * Makes this object's {@code tryLock} and {@code tryAcquire} throw
-     * {@link io.fencegate.client.error.NotReachableException} if their time runs out while a server is unreachable.
-     * Otherwise they then report the lock as taken.
+     * Does nothing: a wait that ends while a server is unreachable always throws.
      *
      * @return this lock
      */
     public FencedLock throwOnOutage() {
-        request.throwOnOutage();
         return this;
     }
 

@@ -33,7 +33,7 @@ public final class FencedMutex {
     private final LockRequest request;
 
     FencedMutex(final LockTable locks, final Queries queries, final String name, final Duration ttl) {
-        this(locks, queries, new LockRequest(name, ttl, false).throwOnOutage());
+        this(locks, queries, new LockRequest(name, ttl, false));
     }
 
     private FencedMutex(final LockTable locks, final Queries queries, final LockRequest request) {

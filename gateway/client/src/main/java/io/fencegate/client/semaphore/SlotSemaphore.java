@@ -108,7 +108,9 @@ public final class SlotSemaphore<L> {
                         locks.await(signal, deadline.remainingUpTo(isRetryDue ? RETRY : WATCH_CHECK));
                 signal.drainPermits();
                 final SlotEvents.Signals signals = events.take();
-                final boolean isListDue = isRetryDue || signals.isListDue() || !isSignalled && !events.isWatching();
+                // A silent watch may be an outage, so only a list shows that the slots have stayed taken.
+                final boolean isSilenceInDoubt = deadline.hasPassed() || !isSignalled && !events.isWatching();
+                final boolean isListDue = isRetryDue || signals.isListDue() || isSilenceInDoubt;
                 try {
                     final FreeSlots free = isListDue ? list() : new FreeSlots(signals.freed(), 0);
                     // A caller with an outdated number must not keep the others from the slots that were added.

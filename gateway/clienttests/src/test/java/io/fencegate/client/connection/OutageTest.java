@@ -4,7 +4,6 @@ import static io.fencegate.client.connection.Background.bytes;
 import static io.fencegate.client.connection.Background.failureOf;
 import static io.fencegate.client.connection.Background.spawn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -73,7 +72,9 @@ class OutageTest {
         final HeldLock brief =
                 gate.lock("brief", Duration.ofSeconds(1)).acquire().onLost(lost::complete);
         kit.stopSequencer();
-        assertFalse(gate.lock("timed", Duration.ofHours(1)).tryLock(1, TimeUnit.MILLISECONDS));
+        assertThrows(
+                NotReachableException.class,
+                () -> gate.lock("timed", Duration.ofHours(1)).tryLock(1, TimeUnit.MILLISECONDS));
         assertEquals("brief", lost.get(30, TimeUnit.SECONDS).resource());
         assertEquals(1, lasting.write(bytes("a")).sequence());
         brief.close();

@@ -18,7 +18,6 @@ import io.fencegate.testsupport.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -44,8 +43,8 @@ class ReportingTest {
     void contentionAndClosingAreNotLogged(final FencegateConnection gate, final FencegateConnection other)
             throws Exception {
         other.lock("quiet").lock();
-        assertFalse(gate.lock("quiet").throwOnOutage().tryLock());
-        assertFalse(gate.lock("quiet").throwOnOutage().tryLock(500, TimeUnit.MILLISECONDS));
+        assertFalse(gate.lock("quiet").tryLock());
+        assertFalse(gate.lock("quiet").tryLock(500, TimeUnit.MILLISECONDS));
         other.close();
         gate.lock("quiet").acquire().close();
         assertEquals(List.of(), log.lines("quiet"));
@@ -80,18 +79,20 @@ class ReportingTest {
 
         kit.stopSequencer();
         try {
-            final Future<?> strict =
-                    spawn(() -> gate.lock("strict").throwOnOutage().tryLock(0, TimeUnit.SECONDS));
-            assertEquals(Optional.empty(), gate.lock("lenient{0}").tryAcquire(Duration.ofMillis(1)));
+            final Duration wait = Duration.ofMillis(1);
+            final List<Future<?>> attempts = List.of(
+                    spawn(() -> gate.lock("at-once").tryLock(0, TimeUnit.SECONDS)),
+                    spawn(() -> gate.lockAll(List.of("first", "second")).tryAcquire(wait)));
+            assertThrows(
+                    NotReachableException.class, () -> gate.lock("timed{0}").tryAcquire(Duration.ofMillis(1)));
             assertEquals(
-                    1,
-                    log.lines("WARNING", "may be free", "resource=lenient{0}").size());
-            assertInstanceOf(NotReachableException.class, failureOf(strict));
+                    1, log.lines("WARNING", "may be free", "resource=timed{0}").size());
+            for (final Future<?> attempt : attempts) {
+                assertInstanceOf(NotReachableException.class, failureOf(attempt));
+            }
             assertEquals(ConnectionState.DISCONNECTED, states.take());
             log.await("WARNING", "unreachable=sequencer");
-            assertThrows(
-                    NotReachableException.class,
-                    () -> gate.lock("queued").throwOnOutage().tryAcquire(Duration.ofMillis(1)));
+            assertThrows(NotReachableException.class, () -> gate.lock("queued").tryAcquire(Duration.ofMillis(1)));
             Await.until(() -> brief.stream().noneMatch(HeldLock::isHeld));
         } finally {
             kit.restartSequencer();

@@ -15,7 +15,7 @@ class RegistryLock extends LockAdapter {
     private final RunningWork work;
 
     RegistryLock(final FencegateConnection gate, final FencedLock lock, final RunningWork work) {
-        super(lock.throwOnOutage());
+        super(lock);
         this.gate = gate;
         this.work = work;
     }
@@ -62,7 +62,7 @@ class RegistryLock extends LockAdapter {
     }
 
     private FencedLock withTtl(final Duration ttl) {
-        return gate.lock(name(), ttl).throwOnOutage();
+        return gate.lock(name(), ttl);
     }
 
     /** A shutdown does not wait for a thread that was still queued, so its work would lose its beans and its lock. */

@@ -203,7 +203,7 @@ final class RelayedSteps {
     private static Optional<HeldLock> tryAcquire(
             final FencegateConnection connection, final String name, final Duration wait) {
         try {
-            return connection.lock(name, TTL).throwOnOutage().tryAcquire(wait);
+            return connection.lock(name, TTL).tryAcquire(wait);
         } catch (final InterruptedException unexpected) {
             throw new IllegalStateException(unexpected);
         }

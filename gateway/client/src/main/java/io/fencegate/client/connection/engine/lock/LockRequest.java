@@ -28,7 +28,6 @@ public final class LockRequest {
     private final boolean isReentrant;
     private final long minimumHoldNs;
     private final Kind kind;
-    private volatile boolean throwsOnOutage;
     private volatile List<Consumer<? super LockLostException>> lossListeners = List.of();
 
     /** A reentrant lock belongs to the calling thread, which may acquire it again. */
@@ -71,7 +70,6 @@ public final class LockRequest {
 
     private LockRequest copy(final long minimumNs, final Kind copyKind) {
         final LockRequest copy = new LockRequest(name, ttl, isReentrant, minimumNs, copyKind);
-        copy.throwsOnOutage = throwsOnOutage;
         copy.lossListeners = lossListeners;
         return copy;
     }
@@ -81,12 +79,6 @@ public final class LockRequest {
             throw new IllegalArgumentException("The minimum hold time must be from 0 to 24 h: minimum=" + minimum);
         }
         return minimum;
-    }
-
-    /** Makes a wait that ends during an outage throw, instead of reporting a taken lock. */
-    public LockRequest throwOnOutage() {
-        throwsOnOutage = true;
-        return this;
     }
 
     /** Adds a callback for the loss of any tenure that was acquired with this request. */
@@ -136,10 +128,6 @@ public final class LockRequest {
 
     boolean isReentrant() {
         return isReentrant;
-    }
-
-    boolean throwsOnOutage() {
-        return throwsOnOutage;
     }
 
     boolean hasLossListeners() {

@@ -262,9 +262,7 @@ public final class LockTable implements Task, LoopLocks {
         report(waiter, tenure != null, waiter.outage != null);
         if (tenure == null && waiter.outage != null) {
             loop.log().warn(ClientLog.Topic.GIVE_UP, waiter.outage.getMessage());
-            if (waiter.request.throwsOnOutage() || !loop.hasConnected()) {
-                throw waiter.outage;
-            }
+            throw waiter.outage;
         }
         return tenure;
     }
