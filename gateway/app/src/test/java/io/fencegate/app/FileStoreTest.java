@@ -52,6 +52,7 @@ class FileStoreTest {
         "--, 2, CMD is missing",
         "true, 2, put -- before a program",
         "--file /dev/null -- true, 2, not both",
+        "--file /dev/null, 2, not a readable regular file",
         "--keep 0 -- true, 2, --keep 0",
         "-- ./no-such-program, 127, CMD was not found",
         "-- /dev/null, 126, CMD is not executable"
@@ -62,6 +63,26 @@ class FileStoreTest {
         assertEquals(exitCode, put.exitCode(), put.err());
         assertTrue(put.err().contains(message), put.err());
         assertEquals("good", file("get", "--token", "1").out());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '#',
+            value = {
+                "false | \"$@\" # 2 # good",
+                "(echo half; false) | \"$@\" # 2 # good",
+                "printf new >input && \"$@\" <input # 0 # new"
+            })
+    void standardInputIsPublishedOnlyFromAFile(final String script, final int exitCode, final String content)
+            throws Exception {
+        try (Spawned put = Spawned.startUnder(
+                List.of("sh", "-c", "cd \"$0\" && " + script, directory.toString()),
+                directory,
+                Map.of(),
+                arguments("put", "--token", "2"))) {
+            assertEquals(exitCode, put.awaitExit(), put.err());
+        }
+        assertEquals(content, file("get").out());
     }
 
     @Test

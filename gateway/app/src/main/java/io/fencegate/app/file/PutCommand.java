@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
             "Raises the fence, runs CMD, and publishes its standard output only if it exits with 0."
                     + " The version is published atomically and synced. Then versions beyond --keep are deleted.",
             "",
-            "Without CMD, publishes --file or standard input."
-                    + " A pipe does not show whether its writer failed, so whatever arrives is published."
+            "Without CMD, publishes --file or standard input, which must be a regular file."
+                    + " A pipe is refused, because it does not show whether its producer has failed."
         },
         footer = {
             "",
@@ -121,8 +121,14 @@ public final class PutCommand extends StoreCommand {
         if (command != null && source != null) {
             throw new CommandException(ExitCode.USAGE, "pass either --file or CMD, not both");
         }
-        if (source != null && (!Files.isReadable(source) || Files.isDirectory(source))) {
-            throw new CommandException(ExitCode.USAGE, "not a readable file: --file " + source);
+        if (source != null && (!Files.isReadable(source) || !Files.isRegularFile(source))) {
+            throw new CommandException(ExitCode.USAGE, "not a readable regular file: --file " + source);
+        }
+        if (command == null && source == null && terminal().isInputPiped()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "standard input is not a regular file, so nothing was published: a pipe does not show whether its"
+                            + " producer has failed; let put run the producer: fencegate file put DIR NAME -- CMD");
         }
         if (keepCount != null && keepCount < 1) {
             throw new CommandException(ExitCode.USAGE, "invalid count: --keep " + keepCount + "; expected at least 1");

@@ -9,6 +9,8 @@ import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.slf4j.event.Level;
 
@@ -47,6 +49,14 @@ public record Terminal(
     /** Returns a copy with {@code --color} applied. */
     public Terminal with(final ColorChoice choice) {
         return new Terminal(in, out, err, environment, screen.with(choice));
+    }
+
+    /**
+     * Returns whether standard input is a pipe, or any other stream of this process than a regular file. Its end then
+     * looks the same whether its producer has finished or failed.
+     */
+    public boolean isInputPiped() {
+        return in == System.in && !Files.isRegularFile(Path.of("/dev/stdin"));
     }
 
     /** Returns a writer for standard output that flushes after each line. */

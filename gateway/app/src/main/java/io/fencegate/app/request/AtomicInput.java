@@ -24,8 +24,7 @@ final class AtomicInput {
         this.refusal = refusal;
     }
 
-    List<byte[]> readLines(final InputStream in, final boolean keepsCr) throws IOException {
-        final LineBatches lines = new LineBatches(in, WireLimits.PAYLOAD_LENGTH_MAX, keepsCr);
+    List<byte[]> readLines(final LineBatches lines) throws IOException {
         while (lines.nextBatch()) {
             while (lines.hasNext()) {
                 add(lines.nextCopy(), "line=" + (records.size() + 1));
@@ -33,6 +32,9 @@ final class AtomicInput {
         }
         if (lines.isLineTooLong()) {
             throw tooLong("line=" + (records.size() + 1));
+        }
+        if (lines.isLineCutOff()) {
+            throw LineBatches.cutOff(resource, records.size() + 1, "nothing was written");
         }
         return records;
     }

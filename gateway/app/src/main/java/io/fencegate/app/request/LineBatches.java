@@ -1,5 +1,7 @@
 package io.fencegate.app.request;
 
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Iterator;
@@ -23,6 +25,7 @@ final class LineBatches implements Iterator<DirectBuffer> {
     private final InputStream in;
     private final int lengthMax;
     private final boolean keepsCr;
+    private final boolean needsLineFeed;
     private final byte[] bytes;
     private final UnsafeBuffer line = new UnsafeBuffer();
     private int start;
@@ -32,7 +35,9 @@ final class LineBatches implements Iterator<DirectBuffer> {
     private int linesLeft;
     private boolean isInputOver;
 
-    LineBatches(final InputStream in, final int lengthMax, final boolean keepsCr) {
+    /** With {@code needsLineFeed}, the end of the input does not end a line. */
+    LineBatches(final InputStream in, final int lengthMax, final boolean keepsCr, final boolean needsLineFeed) {
+        this.needsLineFeed = needsLineFeed;
         this.keepsCr = keepsCr;
         this.in = in;
         this.lengthMax = lengthMax;
@@ -50,6 +55,19 @@ final class LineBatches implements Iterator<DirectBuffer> {
 
     boolean isLineTooLong() {
         return length() > lengthMax;
+    }
+
+    /** After the last batch, returns whether the input has ended inside a line. */
+    boolean isLineCutOff() {
+        return isInputOver && start < limit;
+    }
+
+    /** Returns the refusal of a line that is cut off. {@code outcome} says what was written. */
+    static CommandException cutOff(final String resource, final long line, final String outcome) {
+        return new CommandException(
+                ExitCode.USAGE,
+                "the input ends inside a line, so its producer may have failed: resource=" + resource + " line=" + line
+                        + "; " + outcome + "; end each line with a line feed, or pass a record's bytes with --file");
     }
 
     /** Length of the next line so far, without a carriage return that a line feed follows or may yet follow. */
@@ -101,6 +119,6 @@ final class LineBatches implements Iterator<DirectBuffer> {
             index++;
         }
         scanned = index;
-        end = index < limit || isInputOver && index > start ? index : NONE;
+        end = index < limit || isInputOver && index > start && !needsLineFeed ? index : NONE;
     }
 }

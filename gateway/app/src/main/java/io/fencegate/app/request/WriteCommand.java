@@ -30,6 +30,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Write records to a resource, using a ticket or an external token.",
             "Writes one record per line of standard input, or one per --file, of at most 64 KiB."
+                    + " From a pipe, a last line without a line feed is refused, because it may be cut off."
                     + " Lines are pipelined and receipts are printed in order;"
                     + " writing continues if the output is closed. Another call with the same ticket continues"
                     + " after its last accepted record.",
@@ -47,7 +48,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Exit codes: 0 all records written; 1 refused, for example STALE_TOKEN, BAD_SEAL or"
                     + " OFFSET_MISMATCH;"
-                    + " 2 invalid usage or ticket; 3 gateway unreachable, or a write is in doubt;"
+                    + " 2 invalid usage or ticket, or a line is cut off; 3 gateway unreachable, or a write is in doubt;"
                     + " 4 the gateway lost acknowledged writes, or another writer used the ticket."
         })
 public final class WriteCommand extends ClientCommand {
@@ -105,7 +106,9 @@ public final class WriteCommand extends ClientCommand {
             // Before connecting, so that a refused input does not even raise the fence.
             final AtomicInput input = new AtomicInput(name, tooLargeFields());
             try {
-                batch = files.isEmpty() ? input.readLines(terminal().in(), keepsCr) : input.readFiles(files);
+                batch = files.isEmpty()
+                        ? input.readLines(inputLines(WireLimits.PAYLOAD_LENGTH_MAX))
+                        : input.readFiles(files);
             } catch (final IOException failure) {
                 throw unreadable(failure);
             }
@@ -202,7 +205,7 @@ public final class WriteCommand extends ClientCommand {
     }
 
     private void writeLines(final FencedWriter writer, final ReceiptPrinter receipts) throws IOException {
-        final LineBatches lines = new LineBatches(terminal().in(), payloadLengthMax, keepsCr);
+        final LineBatches lines = inputLines(payloadLengthMax);
         if (isConditional() && lines.nextBatch()) {
             writeOne(writer, lines.nextCopy(), receipts);
         }
@@ -216,6 +219,13 @@ public final class WriteCommand extends ClientCommand {
         if (lines.isLineTooLong()) {
             throw tooLarge("line=" + (receipts.count() + 1));
         }
+        if (lines.isLineCutOff()) {
+            throw LineBatches.cutOff(name, receipts.count() + 1, "only the earlier lines were written");
+        }
+    }
+
+    private LineBatches inputLines(final int lengthMax) {
+        return new LineBatches(terminal().in(), lengthMax, keepsCr, terminal().isInputPiped());
     }
 
     private byte[] bytesOf(final Path file) throws IOException {

@@ -30,22 +30,31 @@ class LineBatchesTest {
     void crlfEndsALineUnlessItIsKept(final int readLength) throws IOException {
         assertEquals(List.of("", "abcd", "a\rb\r", "e\r"), lines("\r\nabcd\r\na\rb\r\r\ne\r", readLength));
         assertEquals(List.of("too long"), lines("abcd\r", readLength));
-        assertEquals(List.of("a\r", "too long"), lines("a\r\nabcd\r\n", readLength, true));
+        assertEquals(List.of("a\r", "too long"), lines("a\r\nabcd\r\n", readLength, true, false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 1 << 20})
+    void theEndOfAPipeEndsNoLine(final int readLength) throws IOException {
+        assertEquals(List.of(), lines("", readLength, false, true));
+        assertEquals(List.of("a", "b"), lines("a\nb\r\n", readLength, false, true));
+        assertEquals(List.of("a", "cut off"), lines("a\nb", readLength, false, true));
+        assertEquals(List.of("cut off"), lines("a\r", readLength, false, true));
     }
 
     private static List<String> lines(final String text, final int readLength) throws IOException {
-        return lines(text, readLength, false);
+        return lines(text, readLength, false, false);
     }
 
-    private static List<String> lines(final String text, final int readLength, final boolean keepsCr)
-            throws IOException {
+    private static List<String> lines(
+            final String text, final int readLength, final boolean keepsCr, final boolean isPiped) throws IOException {
         final InputStream in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)) {
             @Override
             public int read(final byte[] bytes, final int offset, final int length) {
                 return super.read(bytes, offset, Math.min(length, readLength));
             }
         };
-        final LineBatches batches = new LineBatches(in, 4, keepsCr);
+        final LineBatches batches = new LineBatches(in, 4, keepsCr, isPiped);
         final List<String> lines = new ArrayList<>();
         while (batches.nextBatch()) {
             final int before = lines.size();
@@ -56,6 +65,8 @@ class LineBatchesTest {
         }
         if (batches.isLineTooLong()) {
             lines.add("too long");
+        } else if (batches.isLineCutOff()) {
+            lines.add("cut off");
         }
         return lines;
     }
