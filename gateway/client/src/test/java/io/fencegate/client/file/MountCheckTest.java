@@ -13,6 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An empty directory is a new store only if nothing shows that its volume is missing. The mount tables are files here. */
 class MountCheckTest {
@@ -54,6 +56,21 @@ class MountCheckTest {
         unmount();
 
         assertRefused(store);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nfs4 rw,vers=4.2", "nfs rw,noac", "fuse.s3fs rw", "fuse.rclone rw"})
+    void aFileSystemThatCannotFenceIsRefusedToHolders(final String typeAndOptions) throws IOException {
+        final Path below = Files.createDirectory(point.resolve("store"));
+        mount();
+        put(store(below), 1);
+        Files.writeString(host.resolve("mounts"), ROOT + volume + " " + typeAndOptions + " 0 0\n");
+
+        final String message = assertThrows(FileSystemException.class, () -> put(store(below), 2))
+                .getMessage();
+
+        assertTrue(message.contains("cannot shut out a stale holder"), message);
+        assertEquals(1, store(below).versions("report").get(0).token());
     }
 
     @Test
@@ -112,7 +129,7 @@ class MountCheckTest {
     }
 
     private void mount() throws IOException {
-        Files.writeString(host.resolve("mounts"), ROOT + volume + " nfs rw 0 0\n");
+        Files.writeString(host.resolve("mounts"), ROOT + volume + " nfs rw,noac,lookupcache=none 0 0\n");
     }
 
     private void unmount() throws IOException {
