@@ -212,7 +212,11 @@ final class FakeBackend implements Backend {
 
         @Override
         public void append(
-                final String ticket, final long offset, final List<byte[]> payloads, final Result<Long> result) {
+                final String ticket,
+                final long offset,
+                final List<byte[]> payloads,
+                final boolean mayBeResent,
+                final Result<Long> result) {
             final List<String> texts = payloads.stream()
                     .map(payload -> new String(payload, ISO_8859_1))
                     .toList();

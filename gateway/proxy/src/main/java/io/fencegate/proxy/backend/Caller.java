@@ -67,8 +67,11 @@ public interface Caller {
     /** Asks when the lease before a ticket's ended. The value is null below feature level 5. */
     void lastEnd(String ticket, Result<LastEnd> result);
 
-    /** Appends all payloads or none, and keeps the arrays until then. The value is the first record's offset. */
-    void append(String ticket, long offset, List<byte[]> payloads, Result<Long> result);
+    /**
+     * Appends all payloads or none, and keeps the arrays until then. The value is the first record's offset. With
+     * {@code mayBeResent}, the client may send it again even after it has deleted the resource.
+     */
+    void append(String ticket, long offset, List<byte[]> payloads, boolean mayBeResent, Result<Long> result);
 
     /** Reads the last record. The value is null if there is none. */
     void get(String name, Result<StoredRecord> result);

@@ -83,7 +83,8 @@ final class FencegateCommands {
     static void append(final Session session, final Call call, final Arguments arguments) {
         final String ticket = session.ticket(arguments.bytes());
         final long offset = arguments.accept("*") ? Caller.ANY_OFFSET : arguments.number("the offset");
-        session.caller().append(ticket, offset, arguments.rest(), call.result(Replies::offset));
+        // Redis libraries resend commands on their own, and cannot multiplex.
+        session.caller().append(ticket, offset, arguments.rest(), !call.isMultiplexed(), call.result(Replies::offset));
     }
 
     static void get(final Session session, final Call call, final Arguments arguments) {

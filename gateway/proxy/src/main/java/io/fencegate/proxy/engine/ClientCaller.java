@@ -156,7 +156,12 @@ final class ClientCaller implements Caller {
     }
 
     @Override
-    public void append(final String ticket, final long offset, final List<byte[]> payloads, final Result<Long> result) {
+    public void append(
+            final String ticket,
+            final long offset,
+            final List<byte[]> payloads,
+            final boolean mayBeResent,
+            final Result<Long> result) {
         final LeaseWriter cached = writers().find(ticket);
         final Grant grant = grantOf(ticket, cached, result);
         if (grant == null) {
@@ -171,9 +176,9 @@ final class ClientCaller implements Caller {
         } else if (!budget.tryTake(footprint)) {
             result.onFailure(budget.overloaded());
         } else if (cached != null) {
-            cached.submit(new AppendCall(scope, grant, offset, payloads, footprint, result));
+            cached.submit(new AppendCall(scope, grant, offset, payloads, footprint, mayBeResent, result));
         } else {
-            writers().submit(new AppendCall(scope, grant, offset, payloads, footprint, result));
+            writers().submit(new AppendCall(scope, grant, offset, payloads, footprint, mayBeResent, result));
         }
     }
 

@@ -252,6 +252,28 @@ class RepeatsTest {
     }
 
     @Test
+    void aRepeatedAppendDoesNotUndoItsOwnDeletion() {
+        final String ticket = here.lock(name);
+        here.append(ticket, 0, "a", "b").value();
+        here.append(ticket, 2, "c").value();
+        final Reply<Void> deletion = here.deleteOnce(ticket);
+        assertEquals("HISTORY_CHANGED", here.append(ticket, 0, "a", "b").verdict());
+        deletion.value();
+        assertEquals("HISTORY_CHANGED", there.append(ticket, 0, "a", "b").verdict());
+        assertNull(there.get(name).value());
+
+        assertEquals(0, there.append(ticket, 0, "a", "new").value());
+        assertEquals(0, here.append(ticket, 0, "a", "new").value());
+        assertEquals("HISTORY_CHANGED", here.append(ticket, 2, "c").verdict());
+        here.delete(ticket).value();
+        assertEquals("HISTORY_CHANGED", here.append(ticket, 0, "a", "new").verdict());
+
+        here.release(ticket).value();
+        here.append(here.lock(name), 0, "a", "b").value();
+        assertEquals(List.of("a", "b"), there.texts(name));
+    }
+
+    @Test
     void aProxyDoesNotResendAnAppendAfterItsTicketHasDeletedTheResource() {
         try (Backends paused = new Backends()) {
             final ClientBackend backend = paused.start(servers.clientConfig());

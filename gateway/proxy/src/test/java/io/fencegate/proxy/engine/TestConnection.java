@@ -60,7 +60,7 @@ public record TestConnection(Backends backends, Caller caller) {
         final List<byte[]> bytes = Arrays.stream(payloads)
                 .map(payload -> payload.getBytes(StandardCharsets.UTF_8))
                 .toList();
-        return call(result -> caller.append(ticket, offset, bytes, result));
+        return call(result -> caller.append(ticket, offset, bytes, true, result));
     }
 
     Reply<StoredRecord> get(final String name) {

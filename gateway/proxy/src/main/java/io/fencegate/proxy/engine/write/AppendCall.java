@@ -11,6 +11,7 @@ import io.fencegate.client.session.writer.SessionPort;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.proxy.backend.Caller;
+import io.fencegate.proxy.backend.Failure;
 import io.fencegate.proxy.backend.Result;
 import io.fencegate.proxy.engine.call.Callbacks;
 import io.fencegate.proxy.engine.call.Failures;
@@ -33,6 +34,7 @@ public final class AppendCall extends WriterCall<Long> {
     private final long offset;
     private final List<byte[]> payloads;
     private final long footprint;
+    private final boolean mayBeResent;
 
     /** Why an earlier attempt may have been stored, or null. */
     private String doubt;
@@ -50,11 +52,13 @@ public final class AppendCall extends WriterCall<Long> {
             final long offset,
             final List<byte[]> payloads,
             final long footprint,
+            final boolean mayBeResent,
             final Result<Long> result) {
         super(scope, grant, result);
         this.offset = offset;
         this.payloads = payloads;
         this.footprint = footprint;
+        this.mayBeResent = mayBeResent;
     }
 
     public static long footprintOf(final List<byte[]> payloads) {
@@ -78,6 +82,22 @@ public final class AppendCall extends WriterCall<Long> {
             return 0;
         }
         baseOffset = baseOffsetOf(writer);
+        // After a deletion with sequence d, the base is -d. The sequences below it may have been appends.
+        if (mayBeResent && offset != Caller.ANY_OFFSET && baseOffset < -1) {
+            final DeletionGuard guard = owner.deletionGuard();
+            if (!guard.tryLoad(grant, -baseOffset)) {
+                return OfferCode.BACK_PRESSURED;
+            }
+            final Failure refusal = guard.refusalOf(grant, payloads);
+            if (refusal != null) {
+                fail(refusal);
+                return 0;
+            }
+        }
+        return send(writer, gateway, view);
+    }
+
+    private long send(final WriterSession writer, final GatewayLink gateway, final UnsafeBuffer view) {
         final SessionPort port = gateway.portForOffer(writer);
         if (offset == Caller.ANY_OFFSET && payloads.size() == 1) {
             view.wrap(payloads.get(0));

@@ -46,6 +46,9 @@ public final class LeaseWriter extends Task {
     /** Null while the resource is not open. */
     private WriterSession writer;
 
+    /** Null until the token has deleted records and appends again. */
+    private DeletionGuard deletionGuard;
+
     private Grant confirmed;
     private String ticket;
     private long usedNs;
@@ -69,12 +72,20 @@ public final class LeaseWriter extends Task {
         return confirmed;
     }
 
+    DeletionGuard deletionGuard() {
+        if (deletionGuard == null) {
+            deletionGuard = new DeletionGuard(session, this::wake);
+        }
+        return deletionGuard;
+    }
+
     boolean isIdle() {
         return queue.isEmpty();
     }
 
     /** Queues a call, and sends it at once if the resource is open. */
     public void submit(final WriterCall<?> call) {
+        call.owner = this;
         queue.add(call);
         usedNs = call.startNs;
         extendLease(call.startNs, call.grant.ttlMs());

@@ -41,6 +41,11 @@ public final class RemovalCall extends WriterCall<Void> {
     }
 
     @Override
+    boolean isDeletion() {
+        return trim == null;
+    }
+
+    @Override
     void onAccepted(final long offset) {
         succeed(null);
     }

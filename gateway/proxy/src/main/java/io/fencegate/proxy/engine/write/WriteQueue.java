@@ -61,6 +61,7 @@ final class WriteQueue {
     void fillWindow(final WriterSession writer, final GatewayLink gateway, final UnsafeBuffer view) {
         // An offer after an unseen refusal would overtake the calls that have to wait again.
         while (offered.size() < offeredMax
+                && (offered.isEmpty() || !offered.getLast().isDeletion())
                 && !writer.window().hasAnswer()
                 && writer.life().state() == WriterState.OPEN) {
             final WriterCall<?> call = next();

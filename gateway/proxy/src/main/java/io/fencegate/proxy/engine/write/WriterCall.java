@@ -18,6 +18,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 abstract class WriterCall<T> extends Call<T> {
     final Grant grant;
 
+    /** Set when the call is submitted. */
+    LeaseWriter owner;
+
     WriterCall(final Scope scope, final Grant grant, final Result<T> result) {
         super(scope, result);
         this.grant = grant;
@@ -25,6 +28,11 @@ abstract class WriterCall<T> extends Call<T> {
 
     /** Offers the request to an open writer. Returns what {@link WriterSession#offer} does, or throws a refusal. */
     abstract long offer(WriterSession writer, GatewayLink gateway, UnsafeBuffer view);
+
+    /** Whether later calls must wait for its outcome, because it changes what their offsets mean. */
+    boolean isDeletion() {
+        return false;
+    }
 
     /** {@code offset} is that of the last record. */
     abstract void onAccepted(long offset);
