@@ -67,6 +67,7 @@ public final class FencedWriter implements AutoCloseable {
     private final WriteWindow window;
     private final BlockingWriter blocking;
     private final TrimGuard trims;
+    private final Supplier<LogCalls> reads;
     private final LifecycleReporter lifecycle;
     private final ClientThread thread;
     private final BatchPool batches = new BatchPool();
@@ -82,6 +83,7 @@ public final class FencedWriter implements AutoCloseable {
         this.blocking = new BlockingWriter(gateway, writer, config);
         this.lifecycle = new LifecycleReporter(writer.life());
         this.thread = gateway.thread();
+        this.reads = reads;
         this.trims = new TrimGuard(grant.resource(), (request, isFollowing) -> new PolledFeed(reads.get(), request));
     }
 
@@ -373,7 +375,7 @@ public final class FencedWriter implements AutoCloseable {
      *
      * @param before the lowest offset that stays readable, at most {@link #nextOffset()}
      * @throws io.fencegate.client.error.OffsetMismatchException if the offset is above the next one
-     * @throws io.fencegate.client.error.UnsafeTrimException if the resource has snapshots, and none at this offset
+     * @throws io.fencegate.client.error.UnsafeTrimException if the resource is a replicated log, and has no snapshot at this offset
      * @throws IllegalArgumentException if the offset is negative
      */
     public void trim(final long before) {
@@ -515,7 +517,7 @@ public final class FencedWriter implements AutoCloseable {
         checkNotClosed();
         thread.enterAlone();
         try {
-            final LastRecord last = new PendingRead(gateway, resource()).await();
+            final LastRecord last = new PendingRead(gateway, () -> reads.get().links(), resource()).await();
             if (last.token() > grant.token()) {
                 blocking.awaitFenced();
             }

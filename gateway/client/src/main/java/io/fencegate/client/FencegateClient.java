@@ -455,7 +455,7 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     /**
-     * Reads the last accepted record of a resource. Reads are linearizable with writes.
+     * Reads the last accepted record of a resource, which is never a chunk of a snapshot. Reads are linearizable with writes.
      *
      * @param resource the resource name
      * @return the record
@@ -470,7 +470,7 @@ public final class FencegateClient implements AutoCloseable {
             if (!ResourceName.isValid(resource)) {
                 throw new RefusedException(Verdict.MALFORMED, String.valueOf(resource), 0, ResourceName.RULE);
             }
-            return new PendingRead(gateway, resource).await();
+            return new PendingRead(gateway, this::fetchLinks, resource).await();
         } finally {
             thread.exit(true);
         }

@@ -48,6 +48,10 @@ final class LogCalls {
         return thread;
     }
 
+    FetchLinks links() {
+        return client.fetchLinks();
+    }
+
     ReturnedOffsets returned() {
         return client.returnedOffsets();
     }

@@ -1,6 +1,7 @@
 package io.fencegate.client;
 
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.fetch.FetchLinks;
 import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.gateway.GatewayReply;
 import io.fencegate.client.gateway.GatewaySession;
@@ -8,6 +9,7 @@ import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.session.RetryTimer;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -17,12 +19,16 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class PendingRead {
     private final GatewayLink link;
+    private final Supplier<FetchLinks> fetches;
     private final String resource;
     private final RetryTimer retry;
     private GatewaySession session;
     private GatewayReply received;
     private Verdict transientRefusal;
     private int attempts;
+
+    /** Null unless the resource ends with a snapshot. */
+    private LastRecordSearch search;
 
     /**
      * Starts a read.
@@ -31,11 +37,12 @@ public final class PendingRead {
      * @param resource a valid resource name
      */
     public PendingRead(final FencegateClient client, final String resource) {
-        this(client.gatewayLink(resource), resource);
+        this(client.gatewayLink(resource), client::fetchLinks, resource);
     }
 
-    PendingRead(final GatewayLink link, final String resource) {
+    PendingRead(final GatewayLink link, final Supplier<FetchLinks> fetches, final String resource) {
         this.link = link;
+        this.fetches = fetches;
         this.resource = resource;
         this.retry = link.readRetry();
         link.requestSession(true);
@@ -90,10 +97,13 @@ public final class PendingRead {
      * @return a time of the monotonic clock
      */
     public long progressNs(final long sinceNs) {
-        return attempts > 1 ? sinceNs : link.progressNs(sinceNs);
+        return attempts > 1 || search != null ? sinceNs : link.progressNs(sinceNs);
     }
 
     private LastRecord pollRecord() {
+        if (search != null) {
+            return search.poll();
+        }
         final long nowNs = link.timer().nowNs();
         if (received != null) {
             return takeReply(nowNs);
@@ -140,6 +150,10 @@ public final class PendingRead {
             return null;
         }
         link.requestSession(false);
+        if (reply.verdict() == Verdict.UNSUPPORTED) {
+            search = new LastRecordSearch(fetches.get().of(resource), resource);
+            return null;
+        }
         if (reply.verdict() != Verdict.FOUND) {
             throw new RefusedException(reply.verdict(), resource, 0, "");
         }

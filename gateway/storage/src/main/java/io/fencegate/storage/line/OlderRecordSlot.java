@@ -1,5 +1,6 @@
 package io.fencegate.storage.line;
 
+import io.fencegate.codecs.RecordFlags;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.fence.RecordRef;
 import io.fencegate.core.grant.Verdict;
@@ -18,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A slot for one record of an older segment. The event loop requests the record, and the replay agent fetches it.
  * Methods are for the event loop unless they say otherwise.
  * <pre>
- *   GONE, FOUND, DAMAGED, UNREADABLE --request--> REQUESTED --fetch--> GONE, FOUND, DAMAGED, UNREADABLE
+ *   GONE, FOUND, CHUNK, DAMAGED, UNREADABLE --request--> REQUESTED --fetch--> GONE, FOUND, CHUNK, DAMAGED, UNREADABLE
  * </pre>
  */
 final class OlderRecordSlot {
@@ -27,6 +28,7 @@ final class OlderRecordSlot {
     private static final int REQUESTED = 2;
     private static final int DAMAGED = 3;
     private static final int UNREADABLE = 4;
+    private static final int CHUNK = 5;
 
     private final AtomicInteger state = new AtomicInteger(GONE);
     private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[WireLimits.PAYLOAD_LENGTH_MAX]);
@@ -88,6 +90,8 @@ final class OlderRecordSlot {
                 return Verdict.CORRUPT_PAYLOAD;
             case UNREADABLE:
                 return Verdict.OVERLOADED;
+            case CHUNK:
+                return Verdict.UNSUPPORTED;
             default:
                 return Verdict.TRIMMED;
         }
@@ -104,7 +108,7 @@ final class OlderRecordSlot {
             return 0;
         }
         try {
-            state.setRelease(tryRead(stored, view) ? FOUND : GONE);
+            state.setRelease(read(stored, view));
         } catch (final JournalCorruptException damaged) {
             // One client's read must not stop the gateway for all others.
             onFailure.accept(damaged);
@@ -116,13 +120,17 @@ final class OlderRecordSlot {
         return 1;
     }
 
-    private boolean tryRead(final StoredRecords stored, final RecordView view) {
+    /** Returns the slot's next state. */
+    private int read(final StoredRecords stored, final RecordView view) {
         if (!stored.read(record.generation(), record.position(), record.locator(), view)) {
-            return false;
+            return GONE;
+        }
+        if (view.flags() != RecordFlags.NONE) {
+            return CHUNK;
         }
         final DirectBuffer found = view.bytes();
         bytes.putBytes(0, found, 0, found.capacity());
         payload.wrap(bytes, 0, found.capacity());
-        return true;
+        return FOUND;
     }
 }

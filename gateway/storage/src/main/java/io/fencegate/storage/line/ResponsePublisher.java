@@ -1,6 +1,7 @@
 package io.fencegate.storage.line;
 
 import io.aeron.logbuffer.BufferClaim;
+import io.fencegate.codecs.RecordFlags;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.LastRecordEncoder;
 import io.fencegate.codecs.wire.LastRecordWithOffsetEncoder;
@@ -146,7 +147,10 @@ final class ResponsePublisher implements Outlet {
         }
         final RecordRef ref = response.record();
         if (journal.read(ref.generation(), ref.position(), ref.locator(), record)) {
-            return lastRecord(session, response, record.bytes());
+            // A snapshot's chunk is not the resource's value. The client looks for that by offset.
+            return record.flags() == RecordFlags.NONE
+                    ? lastRecord(session, response, record.bytes())
+                    : refuseRead(session, response, Verdict.UNSUPPORTED, durablePosition);
         }
         final OlderRecordSlot fetched = olderRecords.find(session, ref);
         if (fetched == null) {
@@ -161,8 +165,7 @@ final class ResponsePublisher implements Outlet {
                 // Retention may have removed it after a newer write. The newer record is an equally valid response.
                 return Result.WAITS;
             }
-            response.requestRefused(refusal, response.correlationId(), response.templateId());
-            return refusals.onAnswer(session, response, durablePosition);
+            return refuseRead(session, response, refusal, durablePosition);
         }
         final Result result = lastRecord(session, response, fetched.payload());
         if (result == Result.SENT) {
@@ -170,6 +173,12 @@ final class ResponsePublisher implements Outlet {
             fetched.release(session);
         }
         return result;
+    }
+
+    private Result refuseRead(
+            final Session session, final Answer response, final Verdict verdict, final long durablePosition) {
+        response.requestRefused(verdict, response.correlationId(), response.templateId());
+        return refusals.onAnswer(session, response, durablePosition);
     }
 
     private Result lastRecord(final Session session, final Answer response, final DirectBuffer payload) {

@@ -1,5 +1,6 @@
 package io.fencegate.storage.replay;
 
+import io.fencegate.codecs.RecordFlags;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.index.JournalIndex;
@@ -156,6 +157,12 @@ final class ReplayStream extends Waiters.Waiter {
     }
 
     private boolean trySendRecord(final long nowNs) {
+        if (record.flags() != RecordFlags.NONE) {
+            // The client could not tell a snapshot's chunk from a record. The next record gets its offset again.
+            offsetExpected = WireLimits.NO_OFFSET;
+            history.pass(record);
+            return true;
+        }
         if (request.wantsOffsets() && offsetExpected == WireLimits.NO_OFFSET && !record.isDeletion()) {
             final long offset = history.offsetPeeked();
             if (offset != WireLimits.NO_OFFSET
