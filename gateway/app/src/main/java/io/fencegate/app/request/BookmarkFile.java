@@ -78,6 +78,9 @@ final class BookmarkFile {
         final Bookmark reached = reader.bookmark();
         hasStarted |= reader.isConnected();
         if (hasStarted && !reached.equals(saved) && !terminal.out().checkError()) {
+            if (Files.exists(file) && !read().equals(saved)) {
+                throw failure("write", "another reader has changed it; give each reader its own file");
+            }
             try {
                 AtomicFile.replace(file, reached + "\n");
             } catch (final IOException e) {

@@ -4,17 +4,20 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.lifecycle.ShutdownSignal;
+import io.fencegate.app.output.JsonObject;
 import io.fencegate.app.output.OutputClosedException;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LogReader;
+import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.Offsets;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayListener;
 import io.fencegate.client.replay.ReplayRange;
+import io.fencegate.client.replay.ReplayedRecord;
 import io.fencegate.core.grant.Verdict;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -35,8 +38,8 @@ import picocli.CommandLine.Parameters;
             "Print the last record of a resource, or its history.",
             "Prints one payload per line. With --all or a starting point, the oldest record comes first.",
             "",
-            "Only --from-offset and bookmarks observe trims and leave out a log's snapshots. Without them, read also"
-                    + " prints trimmed records that are still stored, and the binary chunks of snapshots.",
+            "Deleted records and a log's snapshots are left out. Only --from-offset and bookmarks observe trims:"
+                    + " without them, read also prints trimmed records that are still stored.",
             "",
             "To continue later, keep a bookmark: use --bookmark-file, or the field bookmark that --json prints with"
                     + " --from-offset or --from-bookmark. Unlike an offset, a bookmark is refused with HISTORY_CHANGED"
@@ -65,13 +68,16 @@ public final class ReadCommand extends ClientCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the resource.")
     private String name;
 
-    @Option(names = "--all", description = "Print every retained record, and warn if earlier ones are gone.")
+    @Option(
+            names = "--all",
+            description = "Print every retained record, and fail with TRIMMED if retention has removed earlier ones.")
     private boolean all;
 
     @Option(
             names = "--from",
             paramLabel = "PLACE",
-            description = "Print every record starting at PLACE: a journal POSITION, or a write's" + " TOKEN:SEQUENCE.")
+            description = "Print every record starting at PLACE: a journal POSITION, or a write's TOKEN:SEQUENCE."
+                    + " With --json, print every change: deleted records too, and then their deletion.")
     private String from;
 
     @Option(
@@ -114,7 +120,8 @@ public final class ReadCommand extends ClientCommand {
     private BookmarkFile bookmarkFile;
 
     private RecordPrinter printer;
-    private boolean hasWarned;
+    private boolean hasPrinted;
+    private boolean isIncomplete;
 
     public ReadCommand(final Terminal terminal) {
         super(terminal, Target.GATEWAY);
@@ -134,9 +141,6 @@ public final class ReadCommand extends ClientCommand {
         }
         if (from != null) {
             range = rangeFrom();
-        }
-        if (follow) {
-            range = range.following();
         }
     }
 
@@ -247,29 +251,56 @@ public final class ReadCommand extends ClientCommand {
     }
 
     private void replay(final FencegateClient client) {
-        try (RecordReplay replay = client.replay(all || from != null ? range : rangeFromLast(client))) {
-            final ReplayListener listener = record -> {
-                warnOfMissingHistory(replay);
-                printer.print(record);
-            };
+        final ReplayRange start = all || from != null ? rangeAfterDeletions(client) : rangeFromLast(client);
+        try (RecordReplay replay = client.replay(follow ? start.following() : start)) {
+            final ReplayListener listener = record -> print(replay, record);
             if (follow) {
                 follow(() -> replay.poll(listener, POLL_LIMIT), replay::isBegun, replay::unreachable, () -> {});
-            } else {
-                replay.readAll(listener);
-                warnOfMissingHistory(replay);
+                return;
+            }
+            replay.readAll(listener);
+            terminal().flush();
+            if (isIncomplete || !hasPrinted && replay.isHistoryMissing()) {
+                throw new CommandException(
+                        ExitCode.REFUSED,
+                        "TRIMMED: " + missingHistory(),
+                        new JsonObject().put("verdict", "TRIMMED").put("resource", name));
+            }
+            if (from == null && !hasPrinted) {
+                throw new RefusedException(Verdict.NO_RECORD, name, 0, "");
             }
         }
     }
 
-    private void warnOfMissingHistory(final RecordReplay replay) {
-        if (all && !hasWarned && replay.isHistoryMissing()) {
-            hasWarned = true;
-            progress().close();
-            terminal()
-                    .printNotice("the history is incomplete: retention has removed earlier records: resource=" + name
-                            + "; look for them in a backup; to keep later ones, run: fencegate trim NAME --before 0;"
-                            + " to fail instead of printing a part, use --from-offset 0");
+    private void print(final RecordReplay replay, final ReplayedRecord record) {
+        if (!hasPrinted) {
+            hasPrinted = true;
+            // Before offset 0, only deleted records can be missing.
+            isIncomplete = replay.isHistoryMissing() && record.offset() != 0;
+            if (isIncomplete && follow) {
+                progress().close();
+                terminal().printNotice(missingHistory());
+            }
         }
+        printer.print(record);
+    }
+
+    private String missingHistory() {
+        return "the history is incomplete: retention has removed earlier records: resource=" + name
+                + "; look for them in a backup; to keep later ones, run: fencegate trim NAME --before 0;"
+                + " to accept what remains, use --from-offset first";
+    }
+
+    /**
+     * A reader that continues with {@code --from} gets the deletion too, because it has read earlier records. In JSON,
+     * which has a line for each deletion, it gets every change.
+     */
+    private ReplayRange rangeAfterDeletions(final FencegateClient client) {
+        if (from != null && json()) {
+            return range;
+        }
+        final long deletion = LastDeletion.positionIn(client, range, timeoutNs());
+        return deletion == 0 ? range : range.fromPosition(from == null ? deletion + 1 : deletion);
     }
 
     /** {@code atEnd} runs before a signal may end the process. */
@@ -319,7 +350,7 @@ public final class ReadCommand extends ClientCommand {
         try {
             return range.fromPosition(client.read(name).position());
         } catch (final RefusedException refused) {
-            if (refused.verdict() == Verdict.NO_RECORD || refused.verdict() == Verdict.UNKNOWN_RESOURCE) {
+            if (LastDeletion.isEmpty(refused) || refused instanceof HistoryTrimmedException) {
                 return range.followingFromLast();
             }
             throw refused;
