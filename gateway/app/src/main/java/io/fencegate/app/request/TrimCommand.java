@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
                     + " A trim cannot be undone, and a lower one than before changes nothing. The output repeats"
                     + " --before; fencegate list shows the first offset.",
             "",
-            "A replicated log that has snapshots is trimmed only at one of them, unless --force is given.",
+            "A replicated log is trimmed only at one of its snapshots, unless --force is given.",
             "",
             "With a ticket or a token, trims as that holder. Otherwise acquires the lease for the trim;"
                     + " if another client holds it, revoke it first."

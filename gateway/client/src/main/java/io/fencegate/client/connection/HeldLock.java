@@ -202,7 +202,7 @@ public final class HeldLock implements AutoCloseable {
      * @throws io.fencegate.client.error.OffsetMismatchException if the offset is above the next one
      * @throws io.fencegate.client.error.NotReachableException on a timeout; the trim may still take effect while the
      *     lock is held, and is safe to repeat
-     * @throws io.fencegate.client.error.UnsafeTrimException if the resource has snapshots, and none at this offset
+     * @throws io.fencegate.client.error.UnsafeTrimException if the resource is a replicated log, and has no snapshot at this offset
      * @throws IllegalArgumentException if the offset is negative
      */
     public void trim(final long before) {

@@ -61,7 +61,7 @@ public final class LogReplica {
     /** The newest complete snapshot before the position, which is where the next one trims. */
     private long snapshotNewest = SnapshotTracker.NONE;
 
-    /** The offset after that snapshot. */
+    /** The offset after that snapshot, or after the mark at the start of the log. */
     private long snapshotEnd;
 
     private long snapshotLoaded = SnapshotTracker.NONE;
@@ -71,6 +71,9 @@ public final class LogReplica {
      * once the replica has loaded one or caught up.
      */
     private long offsetAtStart = -1;
+
+    /** Whether the resource is known to have a chunk, by which a {@link TrimCheck} recognises a log. */
+    private boolean hasChunk;
 
     /** Whether the state has rejected a snapshot, which the next take-over has to supersede. */
     private boolean isRepairDue;
@@ -201,7 +204,7 @@ public final class LogReplica {
                 apply(LogRecords.copyOf(records, 0));
             } else {
                 onChunk(records);
-                if (records.offset() < offsetAtStart && records.isLastOfBatch()) {
+                if (records.offset() > 0 && records.offset() < offsetAtStart && records.isLastOfBatch()) {
                     position = records.positionAfter();
                     return loadNewest(records.offset(), position, false);
                 }
@@ -213,6 +216,7 @@ public final class LogReplica {
 
     /** After a faulty snapshot, the later ones of other holders may be as faulty. */
     private void onChunk(final RecordQueue chunk) {
+        onMark(chunk.offset());
         final long completed = snapshots.onRecord(chunk);
         if (completed != SnapshotTracker.NONE) {
             isRepairDue |= !state.acceptsSnapshot(completed);
@@ -222,7 +226,15 @@ public final class LogReplica {
         }
     }
 
+    private void onMark(final long chunkOffset) {
+        hasChunk = true;
+        if (chunkOffset == 0) {
+            snapshotEnd = 1;
+        }
+    }
+
     private void onSnapshot(final long offset, final long end) {
+        hasChunk = true;
         snapshotNewest = offset;
         snapshotEnd = end;
         isRepairDue = false;
@@ -298,6 +310,8 @@ public final class LogReplica {
                 store(next, true, ALL);
             } else if (isRepairDue) {
                 store(next, true, 0);
+            } else if (!hasChunk) {
+                markAsLog(next);
             }
             hasTakenOver = true;
         } finally {
@@ -305,6 +319,25 @@ public final class LogReplica {
                 stepDown(next);
             }
         }
+    }
+
+    /** Writes an empty chunk, so that a trim by hand is refused before the first snapshot too. */
+    private void markAsLog(final LogWriter next) {
+        try {
+            skipOffset(next);
+            onMark(position.offset() - 1);
+        } catch (final RefusedException refused) {
+            // On a full disk, the holder is needed to free space. Its snapshot or the next take-over marks the log.
+            if (!isHarmless(refused)) {
+                throw refused;
+            }
+        } catch (final WriteUnansweredException unanswered) {
+            throw WriteUnansweredException.ofLog(unanswered);
+        }
+    }
+
+    private void skipOffset(final LogWriter holder) {
+        position = after(SnapshotOutput.skipOffset(holder, position.offset()), 1);
     }
 
     private void checkEndsAt(final ResourceTail tail, final LogWriter next) {
@@ -352,10 +385,7 @@ public final class LogReplica {
             throw thrown;
         }
         isDiskShort = false;
-        final int count = payloads.size();
-        // A resource's incarnation is the position of its first record.
-        final long incarnation = offset == 0 ? Math.max(0, last.position() - count + 1) : position.incarnation();
-        applyOwn(holder, payloads, after(last, incarnation));
+        applyOwn(holder, payloads, after(last, payloads.size()));
         return offset;
     }
 
@@ -390,7 +420,11 @@ public final class LogReplica {
                 && (refused.verdict() == Verdict.TOO_LARGE || refused.verdict() == Verdict.STORAGE_FULL);
     }
 
-    private LogPosition after(final LogWriter.Written last, final long incarnation) {
+    /** Returns the position after this holder's latest records. */
+    private LogPosition after(final LogWriter.Written last, final long count) {
+        // A resource's incarnation is the position of its first record.
+        final long incarnation =
+                position.offset() == 0 ? Math.max(0, last.position() - count + 1) : position.incarnation();
         return new LogPosition(last.offset() + 1, incarnation, last.generation(), last.position(), position.gateway());
     }
 
@@ -408,7 +442,7 @@ public final class LogReplica {
         return store(holder, hasRecordsToSave(), ALL);
     }
 
-    /** An empty resource has none. Repeated snapshots of one state would only push the history out. */
+    /** A log that has only its mark has none. Repeated snapshots of one state would only push the history out. */
     private boolean hasRecordsToSave() {
         return position.offset() != snapshotEnd;
     }
@@ -449,7 +483,7 @@ public final class LogReplica {
     private Throwable writeChunks(final LogWriter holder) {
         if (!state.acceptsSnapshot(position.offset())) {
             // Standbys would ignore a snapshot here, because another history had a faulty one at this offset.
-            position = after(SnapshotOutput.skipOffset(holder, position.offset()), position.incarnation());
+            skipOffset(holder);
         }
         final long offset = position.offset();
         final SnapshotOutput output = new SnapshotOutput(holder, offset);
@@ -464,7 +498,7 @@ public final class LogReplica {
         }
         final LogWriter.Written last = output.finish(unsaved == null);
         if (last != null) {
-            position = after(last, position.incarnation());
+            position = after(last, last.offset() + 1 - offset);
         }
         if (unsaved == null) {
             onSnapshot(offset, position.offset());

@@ -11,7 +11,7 @@ import io.fencegate.core.grant.Verdict;
 
 /**
  * Decides from a resource's records whether a trim by hand is safe. A resource with a chunk is a replicated log, and
- * may be trimmed only at a complete snapshot.
+ * may be trimmed only at a complete snapshot. A take-over writes an empty chunk if there is none.
  *
  * <p>A log that was trimmed starts with a chunk, so any other resource costs one record. One that starts at offset 0 is
  * read to its end, which happens once. Not thread-safe.

@@ -13,6 +13,7 @@ import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StateFailedException;
+import io.fencegate.client.error.UnsafeTrimException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.log.LogState;
@@ -56,6 +57,31 @@ class LogReplicaTest {
 
         holder.replica.poll();
         assertEquals(List.of("a", "b", "c"), holder.entries);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void theFirstTakeOverWithRoomMarksTheResourceAsALog(final int recordsBefore) {
+        for (int i = 0; i < recordsBefore; i++) {
+            resource.append("old");
+        }
+        final Writer full = new Writer();
+        full.chunksLeft = 0;
+        holder.replica.takeOver(full, () -> {});
+        assertTrue(holder.replica.isHeldBy(full));
+        holder.replica.stepDown(full);
+
+        assertEquals(recordsBefore + 1, holder.append(holder.takeOver(), "a"));
+        standby.takeOver();
+        new Node().takeOver();
+        assertEquals(recordsBefore + 2, resource.records.size(), "one mark is enough");
+        assertEquals(holder.entries, standby.entries);
+
+        final TrimGuard trims = new TrimGuard("r", (request, isFollowing) -> new Feed(request));
+        for (long offset = 1; offset <= resource.records.size(); offset++) {
+            final long before = offset;
+            assertThrows(UnsafeTrimException.class, () -> trims.check(before, resource.records::size));
+        }
     }
 
     @Test
@@ -199,14 +225,14 @@ class LogReplicaTest {
 
     /** The offsets were those of faulty snapshots in another resource, or before a deletion. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @ValueSource(longs = {2, 3})
     void aHolderNeverTrimsAtAnOffsetThatItsStateRejects(final long rejectedLast) {
-        final UnaryOperator<LogState> option = state -> state.withoutSnapshot(1).withoutSnapshot(rejectedLast);
+        final UnaryOperator<LogState> option = state -> state.withoutSnapshot(2).withoutSnapshot(rejectedLast);
         final Node first = new Node(option);
         final Writer writer = first.takeOver();
         first.append(writer, "a");
-        assertEquals(2, first.replica.snapshotAndTrim(writer));
-        assertEquals(rejectedLast == 1 ? 2 : 0, resource.offsetFirst);
+        assertEquals(3, first.replica.snapshotAndTrim(writer));
+        assertEquals(rejectedLast == 2 ? 3 : 0, resource.offsetFirst);
 
         final Node next = new Node(option);
         next.takeOver();
@@ -231,7 +257,7 @@ class LogReplicaTest {
         holder.replica.snapshot(writer);
         holder.append(writer, "c");
         // As at a member whose retention had removed a record before the mark.
-        resource.offsetFirst = 1;
+        resource.offsetFirst = 2;
         standby.replica.catchUp();
         assertEquals(List.of("a", "b", "c"), standby.entries);
     }
@@ -339,7 +365,7 @@ class LogReplicaTest {
         assertThrows(RefusedException.class, () -> holder.replica.snapshot(writer));
         assertEquals(0, resource.offsetFirst);
 
-        assertEquals(5, holder.append(writer, "d"));
+        assertEquals(6, holder.append(writer, "d"));
         standby.replica.catchUp();
         assertEquals(List.of("a", "b", "c", "d"), standby.entries);
     }
@@ -377,7 +403,7 @@ class LogReplicaTest {
         holder.onApply = entry -> holder.append(writer, "nested");
         final StateFailedException failure = assertThrows(StateFailedException.class, () -> holder.append(writer, "a"));
         assertInstanceOf(IllegalStateException.class, failure.getCause());
-        assertEquals(1, resource.records.size());
+        assertEquals(2, resource.records.size());
         assertTrue(holder.replica.failure() == failure);
     }
 

@@ -62,6 +62,18 @@ class ManualTrimTest {
         }
     }
 
+    @Test
+    void aLogWithoutASnapshotIsNotTrimmed(final FencegateConnection gate) throws Exception {
+        try (ReplicatedLog log = gate.log("young", stateOf(entries));
+                HeldLog held = log.takeOver()) {
+            held.append("a", "b");
+        }
+        try (HeldLock held = gate.mutex("young").acquire()) {
+            assertEquals(0, safeOffsetOf(held, 2));
+            assertEquals(0, safeOffsetOf(held, held.nextOffset()));
+        }
+    }
+
     private static long safeOffsetOf(final HeldLock held, final long before) {
         return assertThrows(UnsafeTrimException.class, () -> held.trim(before)).safeOffset();
     }
@@ -94,9 +106,9 @@ class ManualTrimTest {
                 log.append(List.of(bytes("b")));
                 log.snapshot();
             }
-            assertThrows(UnsafeTrimException.class, () -> writer.trim(2));
-            writer.forceTrim(2);
-            assertEquals(2, client.list("polled").get(0).firstOffset());
+            assertThrows(UnsafeTrimException.class, () -> writer.trim(3));
+            writer.forceTrim(3);
+            assertEquals(3, client.list("polled").get(0).firstOffset());
         }
     }
 

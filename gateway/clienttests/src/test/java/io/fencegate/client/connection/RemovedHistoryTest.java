@@ -80,7 +80,7 @@ class RemovedHistoryTest {
         assertTrue(gate.list("ledger").get(0).firstOffset() > 32, "more chunks than the gateway reads in one step");
         for (int round = 0; round < 3; round++) {
             assertEquals(List.of("three"), read("ledger", current));
-            assertEquals(List.of("three"), read("ledger", Bookmark.at(2)));
+            assertEquals(List.of("three"), read("ledger", Bookmark.at(3)));
             assertThrows(HistoryTrimmedException.class, () -> read("ledger", behind));
             if (round < 2) {
                 restartAndRemoveHistory();

@@ -64,10 +64,10 @@ class TakeOverTest {
         assertTrue(standby.tryTakeOver(Duration.ZERO).isEmpty());
         final Future<HeldLog> waiting = spawn(standby::takeOver);
 
-        assertEquals(0, held.append("a", "b"));
+        assertEquals(1, held.append("a", "b"));
         assertEquals(List.of("a", "b"), first.texts);
-        Await.until(() -> standby.nextOffset() == 2);
-        assertEquals(2, held.snapshot());
+        Await.until(() -> standby.nextOffset() == 3);
+        assertEquals(3, held.snapshot());
         held.append("c");
         held.close();
 
@@ -75,9 +75,9 @@ class TakeOverTest {
             assertEquals(List.of("a", "b", "c"), second.texts);
             assertEquals(0, second.loads.get());
             assertTrue(successor.token() > held.token());
-            assertEquals(4, successor.append("d"));
+            assertEquals(5, successor.append("d"));
             assertThrows(IllegalStateException.class, () -> held.append("late"));
-            Await.until(() -> leader.nextOffset() == 5);
+            Await.until(() -> leader.nextOffset() == 6);
         }
         assertEquals(List.of("a", "b", "c", "d"), first.texts);
         assertTrue(one.list("standby").get(0).isKept());
@@ -101,7 +101,7 @@ class TakeOverTest {
         assertThrows(LockLostException.class, () -> held.append("late"));
         assertThrows(LockLostException.class, held::snapshot);
         Await.until(() -> first.texts.equals(List.of("a", "b", "c")));
-        assertEquals(3, leader.takeOver().append("d"));
+        assertEquals(4, leader.takeOver().append("d"));
     }
 
     @Test
@@ -115,7 +115,7 @@ class TakeOverTest {
             kit.stopGateway();
             kit.startGateway();
             held.append("b");
-            Await.until(() -> standby.nextOffset() == 2);
+            Await.until(() -> standby.nextOffset() == 3);
         }
         try (FencegateConnection gate = FencegateConnection.connect(kit.url() + "&timeout=4s")) {
             final ReplicatedLog log = gate.log("restart", first);
@@ -126,7 +126,7 @@ class TakeOverTest {
             kit.startGateway();
 
             standby.takeOver().append("c");
-            Await.until(() -> log.nextOffset() == 3);
+            Await.until(() -> log.nextOffset() == 4);
             assertEquals(List.of("a", "b", "c"), first.texts);
             assertEquals(first.texts, second.texts);
         }
@@ -142,7 +142,7 @@ class TakeOverTest {
             assertSame(
                     first.saveFailure,
                     assertThrows(UncheckedIOException.class, held::snapshot).getCause());
-            assertTrue(held.append("b") > 1, "the chunks have taken offsets");
+            assertTrue(held.append("b") > 2, "the chunks have taken offsets");
         }
         other.log("unfinished", second).takeOver();
         assertEquals(List.of("a", "b"), second.texts);
@@ -210,7 +210,7 @@ class TakeOverTest {
         final ReplicatedLog log = one.log("throws", first);
         final HeldLog held = log.takeOver();
         final StateFailedException failure = assertThrows(StateFailedException.class, () -> held.append("1", "x"));
-        assertEquals(1, failure.offset());
+        assertEquals(2, failure.offset());
         assertInstanceOf(NumberFormatException.class, failure.getCause());
         assertFalse(held.isHeld());
         assertThrows(StateFailedException.class, log::takeOver);
@@ -303,7 +303,7 @@ class TakeOverTest {
 
     /** Waits until the gateway has all chunks so far, and the sequencer has granted the lease that was requested. */
     private static void awaitResponses(final FencegateClient observer, final int chunks) {
-        Await.until(() -> observer.list("slow", "", 1).get(0).nextOffset() > chunks);
+        Await.until(() -> observer.list("slow", "", 1).get(0).nextOffset() > chunks + 1);
         Await.until(() -> chunks == 0 || !observer.leases("slow/other").isEmpty());
     }
 

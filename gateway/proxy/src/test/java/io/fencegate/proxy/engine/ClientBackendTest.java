@@ -479,7 +479,10 @@ class ClientBackendTest {
             log.takeOver(writer);
             log.snapshot();
             assertEquals(List.of(), here.texts(name));
+            assertNull(here.get(name).value());
             log.append(List.of("after".getBytes(StandardCharsets.UTF_8)));
+            log.snapshot();
+            assertEquals("after", new String(here.get(name).value().payload(), StandardCharsets.UTF_8));
         }
         assertEquals(List.of("after"), TestConnection.texts(here.read(name, Caller.FIRST_OFFSET, 1, 0)));
     }
@@ -492,15 +495,15 @@ class ClientBackendTest {
                 PolledLog log = java.log(name, LogState.ofText(text -> {}, () -> Stream.of("state"), () -> {}))) {
             log.takeOver(writer);
             log.append(List.of(new byte[1]));
-            assertEquals(1, log.snapshot());
+            assertEquals(2, log.snapshot());
             log.append(List.of(new byte[1]));
             java.release(writer.grant());
         }
         final String ticket = here.lock(name);
-        assertEquals("NOT_ALLOWED", here.trim(ticket, 2).verdict());
-        here.trim(ticket, 1).value();
         assertEquals("NOT_ALLOWED", here.trim(ticket, 3).verdict());
-        here.forceTrim(ticket, 3).value();
+        here.trim(ticket, 2).value();
+        assertEquals("NOT_ALLOWED", here.trim(ticket, 4).verdict());
+        here.forceTrim(ticket, 4).value();
         assertEquals("TRIMMED", here.read(name, 2, 1, 0).verdict());
     }
 

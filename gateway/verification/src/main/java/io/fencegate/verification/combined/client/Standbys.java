@@ -1,9 +1,9 @@
 package io.fencegate.verification.combined.client;
 
-import io.fencegate.client.LastRecord;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLog;
 import io.fencegate.client.connection.ReplicatedLog;
+import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.combined.model.LogModel;
@@ -66,19 +66,27 @@ final class Standbys implements AutoCloseable {
             standbys.set(1, newStandby()).log.close();
         }
         final Standby standby = standbys.get(random.nextInt(standbys.size()));
+        model.expectMark();
         try (HeldLog held = standby.log.takeOver()) {
             model.onOpened("a take-over", standby.log.nextOffset());
             check(standby);
             tenure.accept(new Leader(standby, held));
             check(standby);
-            final LastRecord last = connection.read(model.name()).orElseThrow();
-            model.onAcknowledged(last.offset());
-            model.onPosition(last.offset(), last.position());
+            notePosition();
         } catch (final RefusedException refused) {
             if (refused.verdict() == Verdict.STORAGE_FULL) {
                 model.onDiskFull();
             }
             throw refused;
+        }
+    }
+
+    private void notePosition() {
+        try {
+            connection.read(model.name()).ifPresent(last -> model.onPosition(last.offset(), last.position()));
+        } catch (final HistoryTrimmedException replaced) {
+            // Only a snapshot is left, so a backup may or may not have this tenure.
+            model.checkFirst("a read of the last record", replaced.firstOffset(), model.offsetCertain());
         }
     }
 

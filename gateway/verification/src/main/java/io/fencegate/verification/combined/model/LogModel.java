@@ -15,6 +15,9 @@ public final class LogModel implements History {
 
     private static final long CHUNK = -2;
 
+    /** The mark of a replicated log. Its token is unknown, because a take-over that failed may have written it. */
+    private static final Entry MARK = new Entry(0, CHUNK, true, 0, 0);
+
     private final String name;
     private final List<Entry> entries = new ArrayList<>();
     private final List<Trim> trims = new ArrayList<>();
@@ -71,6 +74,13 @@ public final class LogModel implements History {
         dropFrom(offsetCertain);
     }
 
+    /** Adds the mark that a take-over is about to write, if the resource is empty. */
+    public synchronized void expectMark() {
+        if (entries.isEmpty()) {
+            entries.add(MARK);
+        }
+    }
+
     /** Adds a batch that is about to be sent. */
     public synchronized void addBatch(final long token, final List<byte[]> payloads) {
         for (int i = 0; i < payloads.size(); i++) {
@@ -82,7 +92,7 @@ public final class LogModel implements History {
 
     /** Returns whether there are records that no snapshot covers. */
     public synchronized boolean hasRecordsToSave() {
-        return entries.size() > newestSnapshot().offsetNext;
+        return entries.size() > newestSnapshot().offsetNext && entryAt(entries.size() - 1L) != MARK;
     }
 
     /** Adds a snapshot that is about to be written, and its trim: at the previous snapshot, or else at this one. */
@@ -182,7 +192,7 @@ public final class LogModel implements History {
         final Entry entry = entryAt(record.offset());
         final StoredRecord stored = record.stored();
         return entry != null
-                && entry.token == stored.token()
+                && (entry.token == stored.token() || entry == MARK)
                 && entry.content == (record.isChunk() ? CHUNK : stored.content())
                 && entry.isLastOfBatch == record.isLastOfBatch()
                 && (entry.position == 0 || stored.position() == 0 || entry.position == stored.position());
