@@ -145,12 +145,15 @@ class SystemTest {
             held.append("a");
             held.snapshot();
             held.append("b");
+            held.snapshot();
         }
-        final InProcess refused = call("", "trim", "replicated", "--before", "2");
+        assertEquals("b\n", call("", "read", "replicated").out());
+        assertEquals("a\nb\n", call("", "read", "replicated", "--all").out());
+        final InProcess refused = call("", "trim", "replicated", "--before", "3");
         assertEquals(1, refused.exitCode());
-        assertTrue(refused.err().contains("or pass --before 1 or --force"), refused.err());
+        assertTrue(refused.err().contains("or pass --before 2 or --force"), refused.err());
         assertEquals(
-                0, call("", "trim", "replicated", "--before", "2", "--force").exitCode());
+                0, call("", "trim", "replicated", "--before", "3", "--force").exitCode());
     }
 
     @Test
@@ -218,6 +221,44 @@ class SystemTest {
             assertEquals(1, follow.awaitExit(), follow.err());
             assertTrue(follow.err().contains("HISTORY_CHANGED"), follow.err());
         }
+    }
+
+    @Test
+    void deletedRecordsAreNotRead() {
+        final String ticket = acquired("erased");
+        for (final String old : List.of("a\nb\n", "c\n")) {
+            call(old, "write", "erased", "--ticket", ticket);
+            call("", "delete", "erased", "--ticket", ticket);
+            final InProcess nothing = call("", "read", "erased", "--all");
+            assertEquals(List.of(1, ""), List.of(nothing.exitCode(), nothing.out()), nothing.err());
+            assertTrue(nothing.err().contains("NO_RECORD"), nothing.err());
+        }
+        call("d\ne\n", "write", "erased", "--ticket", ticket);
+        assertEquals("d\ne\n", call("", "read", "erased", "--all").out());
+
+        final InProcess continued =
+                call("", "read", "erased", "--from", Ticket.parse(ticket).token() + ":2");
+        assertEquals("d\ne\n", continued.out());
+        assertTrue(continued.err().contains("was deleted"), continued.err());
+    }
+
+    @Test
+    void aPipedLineThatIsCutOffIsNotWritten() throws Exception {
+        final String ticket = acquired("piped");
+        for (final String option : List.of("--atomic", "--json")) {
+            try (Spawned write = Spawned.startUnder(
+                    List.of("sh", "-c", "printf 'alice -10\\nbob +1' | \"$@\"", "sh"),
+                    directory,
+                    Map.of("FENCEGATE_TICKET", ticket),
+                    "write",
+                    "piped",
+                    option,
+                    "--dir",
+                    system.toString())) {
+                assertEquals(2, write.awaitExit(), write.err());
+            }
+        }
+        assertEquals("alice -10\n", call("", "read", "piped", "--all").out());
     }
 
     @Test
