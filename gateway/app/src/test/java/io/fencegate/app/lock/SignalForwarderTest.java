@@ -76,6 +76,9 @@ class SignalForwarderTest {
 
     private SupervisedProcess start(final String... command) {
         return SupervisedProcess.start(
-                tree, UserCommand.of(List.of(command)), 0, System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+                tree,
+                UserCommand.of(List.of(command)),
+                new StopTimes(0, 0, 0),
+                System.nanoTime() + TimeUnit.HOURS.toNanos(1));
     }
 }
