@@ -104,6 +104,26 @@ public final class TestDatabase implements AutoCloseable {
         return url.replace("/app?", "/" + name + "?");
     }
 
+    /**
+     * Creates a user with a schema of its own and the rights on one of {@code app}'s tables, and returns its URL. Neither
+     * user has rights in the other's schema.
+     */
+    public String createLogin(final String name, final String table) throws SQLException {
+        administer("CREATE USER " + name);
+        if (kind == Kind.POSTGRESQL) {
+            administer("GRANT CREATE ON DATABASE app TO " + name);
+            execute("GRANT ALL ON " + table + " TO " + name);
+            final String own = url.replace("user=app", "user=" + name);
+            try (Connection connection = DriverManager.getConnection(own)) {
+                execute(connection, "CREATE SCHEMA " + name);
+            }
+            return own;
+        }
+        administer("CREATE DATABASE " + name, "GRANT ALL ON " + name + ".* TO " + name);
+        administer("GRANT ALL ON " + table + " TO " + name);
+        return url.replace("/app?user=app", "/" + name + "?user=" + name);
+    }
+
     /** Creates a role for the user, which has rights on one table only. */
     public void createRole(final String name, final String schema, final String table) throws SQLException {
         administer("CREATE ROLE " + name, "GRANT " + name + " TO app");

@@ -40,6 +40,11 @@ public final class HeldLockSet implements AutoCloseable {
         return lock;
     }
 
+    /** {@return all locks, held or not, in the order in which every set acquires them} */
+    public List<HeldLock> locks() {
+        return List.copyOf(locks);
+    }
+
     /** {@return whether {@link HeldLock#isHeld()} is true for all locks} */
     public boolean isHeld() {
         return locks.stream().allMatch(HeldLock::isHeld);

@@ -1,10 +1,15 @@
 package io.fencegate.jdbc;
 
 import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.connection.HeldLockSet;
 import io.fencegate.client.error.LockLostException;
-import io.fencegate.jdbc.internal.FenceTable;
+import io.fencegate.jdbc.internal.Claims;
+import io.fencegate.jdbc.internal.GuardedConnection;
+import io.fencegate.jdbc.internal.OwnTransaction;
+import io.fencegate.jdbc.internal.ThreadWork;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import javax.sql.DataSource;
 
@@ -60,20 +65,31 @@ public final class FencedTransactions {
      * @param dataSource gives a connection that is not in a transaction
      * @param held the lock, whose name selects the fence
      * @param work the statements
-     * @throws LockLostException if the lock is lost, or a newer holder has begun; the work has not run
+     * @throws LockLostException if the lock is lost, or a newer holder has begun; the transaction is rolled back
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer must confirm the lease, and does not
+     *     respond; the transaction is rolled back
      * @throws SQLException if a statement or the commit fails, as when a newer holder has terminated the session
-     * @throws IllegalStateException if this thread is already in a transaction under this lock
+     * @throws IllegalStateException if this thread is running fenced work, or is in a transaction under this lock
      */
     public static void run(final DataSource dataSource, final HeldLock held, final Work work) throws SQLException {
-        Objects.requireNonNull(work, "work");
-        call(dataSource, held, connection -> {
-            work.run(connection);
-            return null;
-        });
+        call(dataSource, held, withoutResult(work));
     }
 
     /**
-     * Like {@link #run}, with a result.
+     * Runs work in one transaction that each lock of a set fences.
+     *
+     * @param dataSource gives a connection that is not in a transaction
+     * @param held the locks
+     * @param work the statements
+     * @throws LockLostException if any lock is lost, or has a newer holder that has begun
+     * @throws SQLException if a statement or the commit fails
+     */
+    public static void run(final DataSource dataSource, final HeldLockSet held, final Work work) throws SQLException {
+        call(dataSource, held, withoutResult(work));
+    }
+
+    /**
+     * Like {@link #run(DataSource, HeldLock, Work)}, with a result.
      *
      * @param <T> the result
      * @param dataSource gives a connection that is not in a transaction
@@ -84,10 +100,50 @@ public final class FencedTransactions {
      */
     public static <T> T call(final DataSource dataSource, final HeldLock held, final Query<T> work)
             throws SQLException {
+        return callUnder(dataSource, List.of(held), work);
+    }
+
+    /**
+     * Like {@link #run(DataSource, HeldLockSet, Work)}, with a result.
+     *
+     * @param <T> the result
+     * @param dataSource gives a connection that is not in a transaction
+     * @param held the locks
+     * @param work the statements
+     * @return the work's result, after the commit
+     * @throws SQLException if a statement or the commit fails
+     */
+    public static <T> T call(final DataSource dataSource, final HeldLockSet held, final Query<T> work)
+            throws SQLException {
+        return callUnder(dataSource, held.locks(), work);
+    }
+
+    private static Query<Void> withoutResult(final Work work) {
         Objects.requireNonNull(work, "work");
-        try (Connection connection = dataSource.getConnection();
-                OwnTransaction transaction = new OwnTransaction(connection, FenceTable.of(connection))) {
-            return transaction.call(held, work);
+        return connection -> {
+            work.run(connection);
+            return null;
+        };
+    }
+
+    private static <T> T callUnder(final DataSource dataSource, final List<HeldLock> locks, final Query<T> work)
+            throws SQLException {
+        Objects.requireNonNull(work, "work");
+        if (ThreadWork.current() != ThreadWork.NONE) {
+            throw ThreadWork.nestedCall();
+        }
+        ThreadWork.JDBC.enter();
+        try (Claims claims = new Claims(locks);
+                Connection connection = dataSource.getConnection();
+                OwnTransaction transaction = new OwnTransaction(connection, claims.list())) {
+            transaction.begin();
+            final GuardedConnection guarded = transaction.guard();
+            final T result = work.run(guarded.proxy());
+            guarded.checkNoSqlRefused();
+            transaction.commitWork();
+            return result;
+        } finally {
+            ThreadWork.NONE.enter();
         }
     }
 }

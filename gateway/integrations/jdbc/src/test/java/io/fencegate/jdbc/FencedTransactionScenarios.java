@@ -10,7 +10,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.connection.HeldLockSet;
 import io.fencegate.client.error.LockLostException;
+import io.fencegate.jdbc.internal.Claim;
 import io.fencegate.jdbc.internal.FenceTable;
 import io.fencegate.jdbc.internal.TransactionFence;
 import io.fencegate.testkit.EmbeddedFencegate;
@@ -33,6 +35,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
@@ -142,14 +145,107 @@ abstract class FencedTransactionScenarios {
     void aSuccessorThatWaitsSeesTheLastCommit(final int level) throws Exception {
         final String name = newCounter();
         final AtomicInteger steps = new AtomicInteger();
-        final Future<Long> successor = FencedTransactions.call(plain(level), acquire(oldGate, name), connection -> {
-            execute(connection, "UPDATE " + name + " SET n = 10");
-            final Future<Long> waiting =
-                    threads.submit(() -> increment(pausing(level, steps, () -> null), takeOver(name)));
-            Await.until(() -> steps.get() < -8);
-            return waiting;
-        });
-        assertEquals(11, successor.get());
+        final AtomicReference<Future<Long>> successor = new AtomicReference<>();
+        final Connection connection = plain(level).getConnection();
+        final AtomicBoolean hasWorked = new AtomicBoolean();
+        final Interceptor beforeCommit = method -> {
+            if ("commit".equals(method) && hasWorked.getAndSet(false)) {
+                successor.set(threads.submit(() -> increment(pausing(level, steps, () -> null), takeOver(name))));
+                Await.until(() -> steps.get() < -8);
+            }
+            return true;
+        };
+        FencedTransactions.run(
+                TestDatabase.dataSource(() -> intercepted(connection, beforeCommit)), acquire(oldGate, name), work -> {
+                    execute(work, "UPDATE " + name + " SET n = 10");
+                    hasWorked.set(true);
+                });
+        assertEquals(11, successor.get().get());
+    }
+
+    @Test
+    void loginsWithTablesOfTheirOwnFenceEachOther() throws Exception {
+        final String name = newCounter();
+        final String table = (kind == TestDatabase.Kind.POSTGRESQL ? "public." : "app.") + name;
+        final DataSource web = login("web", table);
+        final DataSource batch = login("batch", table);
+        final FencedTransactions.Work add = connection -> execute(connection, "UPDATE " + table + " SET n = n + 1");
+        final HeldLock old = acquire(oldGate, name);
+        FencedTransactions.run(batch, old, add);
+
+        assertThrows(
+                LockLostException.class,
+                () -> FencedTransactions.run(batch, old, connection -> {
+                    final long seen = execute(connection, "SELECT n FROM " + table);
+                    onAnotherThread(() -> FencedTransactions.call(
+                            web, takeOver(name), own -> execute(own, "UPDATE " + table + " SET n = n + 10")));
+                    execute(connection, "UPDATE " + table + " SET n = " + (seen + 1));
+                }));
+        assertThrows(LockLostException.class, () -> FencedTransactions.run(batch, old, add));
+        assertEquals(11, database.execute("SELECT n FROM " + name));
+
+        try (Connection paused = batch.getConnection()) {
+            paused.setAutoCommit(false);
+            final TransactionFence fence = new TransactionFence(FenceTable.of(paused), new Claim(takeOverAgain(name)));
+            fence.enter();
+            fence.prepareCommit();
+            final HeldLock successor = takeOverAgain(name);
+            assertThrows(SQLTransientException.class, () -> FencedTransactions.run(web, successor, add));
+            paused.commit();
+            fence.exit(true);
+            FencedTransactions.run(web, successor, add);
+        }
+        assertEquals(12, database.execute("SELECT n FROM " + name));
+    }
+
+    @Test
+    void anotherDeploymentsWorkUnderTheSameNameIsNotDisturbed() throws Exception {
+        final String url = database.createSchema("staging");
+        final HeldLock held = acquire(oldGate, newCounter());
+        try (EmbeddedFencegate staging = EmbeddedFencegate.start()) {
+            final HeldLock namesake = acquire(staging.connect(), held.name());
+            final DataSource other = TestDatabase.dataSource(() -> DriverManager.getConnection(url));
+            FencedTransactions.run(plain(SERIALIZABLE), held, connection -> {
+                onAnotherThread(() -> FencedTransactions.call(other, namesake, own -> execute(own, "SELECT 1")));
+                execute(connection, "UPDATE " + held.name() + " SET n = 7");
+            });
+        }
+        assertEquals(7, database.execute("SELECT n FROM " + held.name()));
+    }
+
+    @Test
+    void aLockSetFencesOneTransactionAndNestedCallsAreRefused() throws Exception {
+        final List<String> names = List.of(newCounter(), newCounter());
+        final DataSource source = plain(SERIALIZABLE);
+        final String sum = "SELECT a.n + b.n FROM " + names.get(0) + " a, " + names.get(1) + " b";
+        final FencedTransactions.Work addToBoth = connection -> {
+            for (final String name : names) {
+                execute(connection, "UPDATE " + name + " SET n = n + 1");
+            }
+        };
+        final List<HeldLock> old = List.of(acquire(oldGate, names.get(0)), acquire(oldGate, names.get(1)));
+        final HeldLock unrelated = acquire(oldGate, newCounter());
+        names.forEach(servers::expireLease);
+        try (HeldLockSet held = newGate.lockAll(names).acquire()) {
+            final IllegalStateException nested = assertThrows(
+                    IllegalStateException.class,
+                    () -> FencedTransactions.run(source, held, connection -> {
+                        addToBoth.run(connection);
+                        FencedTransactions.run(source, unrelated, addToBoth);
+                    }));
+            assertTrue(nested.getMessage().contains("lockAll"), nested::getMessage);
+            assertEquals(0, database.execute(sum));
+            for (final HeldLock stale : old) {
+                assertThrows(LockLostException.class, () -> increment(source, stale));
+            }
+
+            FencedTransactions.run(source, held, addToBoth);
+            assertEquals(2, database.execute(sum));
+
+            increment(source, takeOverAgain(held.locks().get(1).name()));
+            assertThrows(LockLostException.class, () -> FencedTransactions.run(source, held, addToBoth));
+            assertEquals(3, database.execute(sum));
+        }
     }
 
     @Test
@@ -239,7 +335,7 @@ abstract class FencedTransactionScenarios {
                             } catch (final SQLException swallowed) {
                                 execute(connection, "ROLLBACK");
                             }
-                            assertDoesNotThrow(() -> increment(plain(SERIALIZABLE), takeOver(name)));
+                            onAnotherThread(() -> increment(plain(SERIALIZABLE), takeOver(name)));
                             execute(connection, "BEGIN", "UPDATE " + name + " SET n = -1", "COMMIT");
                         }));
         return database.execute("SELECT n FROM " + name);
@@ -310,7 +406,7 @@ abstract class FencedTransactionScenarios {
                 Statement earlier = connection.createStatement()) {
             connection.setAutoCommit(false);
             final TransactionFence fence =
-                    new TransactionFence(FenceTable.of(connection, false), acquire(oldGate, newCounter()));
+                    new TransactionFence(FenceTable.of(connection, false), new Claim(acquire(oldGate, newCounter())));
             fence.enter();
             assertThrows(SQLException.class, () -> earlier.execute("SELECT 1; ROLLBACK"));
             earlier.addBatch("ROLLBACK");
@@ -334,7 +430,7 @@ abstract class FencedTransactionScenarios {
         final HeldLock old = acquire(oldGate, newCounter());
         try (Connection connection = DriverManager.getConnection(database.url())) {
             connection.setAutoCommit(false);
-            final TransactionFence fence = new TransactionFence(FenceTable.of(connection), old);
+            final TransactionFence fence = new TransactionFence(FenceTable.of(connection), new Claim(old));
             fence.enter();
             fence.prepareCommit();
             fence.beforeCompletion();
@@ -417,7 +513,7 @@ abstract class FencedTransactionScenarios {
                 Connection other = DriverManager.getConnection(url)) {
             joined.setAutoCommit(false);
             execute(joined, database.sqlToSelectSchema("west"));
-            final TransactionFence fence = new TransactionFence(FenceTable.of(joined), old);
+            final TransactionFence fence = new TransactionFence(FenceTable.of(joined), new Claim(old));
             try {
                 fence.enter();
                 FenceTable.of(other).create();
@@ -463,7 +559,7 @@ abstract class FencedTransactionScenarios {
         final HeldLock old = acquire(oldGate, newCounter());
         try (Connection joined = tenant.getConnection()) {
             joined.setAutoCommit(false);
-            final TransactionFence fence = new TransactionFence(FenceTable.of(joined), old);
+            final TransactionFence fence = new TransactionFence(FenceTable.of(joined), new Claim(old));
             try {
                 fence.enter();
                 fence.prepareCommit();
@@ -497,7 +593,16 @@ abstract class FencedTransactionScenarios {
         final HeldLock held = acquire(oldGate, newCounter());
         final DataSource otherUrl =
                 TestDatabase.dataSource(() -> DriverManager.getConnection(database.url() + "&connectTimeout=20000"));
-        FencedTransactions.run(otherUrl, held, outer -> FencedTransactions.run(selecting("nested"), held, none -> {}));
+        try (Connection joined = otherUrl.getConnection()) {
+            joined.setAutoCommit(false);
+            final TransactionFence fence = new TransactionFence(FenceTable.of(joined), new Claim(held));
+            try {
+                fence.enter();
+                FencedTransactions.run(selecting("nested"), held, none -> {});
+            } finally {
+                fence.exit(false);
+            }
+        }
         assertEquals(held.token(), database.execute("SELECT token FROM nested.fencegate_fences"));
     }
 
@@ -509,7 +614,7 @@ abstract class FencedTransactionScenarios {
                 TestDatabase.dataSource(() -> DriverManager.getConnection(database.url() + "&connectTimeout=20000"));
         try (Connection joined = selecting("enclosing").getConnection()) {
             joined.setAutoCommit(false);
-            final TransactionFence fence = new TransactionFence(FenceTable.of(joined), held);
+            final TransactionFence fence = new TransactionFence(FenceTable.of(joined), new Claim(held));
             try {
                 fence.enter();
                 if (kind == TestDatabase.Kind.POSTGRESQL) {
@@ -555,7 +660,7 @@ abstract class FencedTransactionScenarios {
                     if (isPostgres) {
                         assertThrows(SQLException.class, () -> execute(connection, "ROLLBACK"));
                     }
-                    assertDoesNotThrow(() -> increment(plain(SERIALIZABLE), takeOver(name)));
+                    onAnotherThread(() -> increment(plain(SERIALIZABLE), takeOver(name)));
                     execute(connection, "UPDATE " + name + " SET n = -1", "COMMIT");
                 }));
         assertEquals(1, database.execute("SELECT n FROM " + name));
@@ -631,6 +736,17 @@ abstract class FencedTransactionScenarios {
         }
     }
 
+    /** The login has a table of fences in its own schema, as if it had been the first to start. */
+    private DataSource login(final String name, final String table) throws SQLException {
+        final String url = database.createLogin(name, table);
+        migrate(kind == TestDatabase.Kind.POSTGRESQL ? url + "&currentSchema=" + name : url);
+        return TestDatabase.dataSource(() -> DriverManager.getConnection(url));
+    }
+
+    private void onAnotherThread(final Callable<?> action) {
+        assertDoesNotThrow(() -> threads.submit(action).get());
+    }
+
     private DataSource selecting(final String schema) {
         return TestDatabase.dataSource(() -> {
             final Connection connection = DriverManager.getConnection(database.url());
@@ -659,6 +775,12 @@ abstract class FencedTransactionScenarios {
     private HeldLock takeOver(final String name) throws InterruptedException {
         servers.expireLease(name);
         return acquire(newGate, name);
+    }
+
+    /** A connection that has not noticed the end of its lease would wait for itself. */
+    private HeldLock takeOverAgain(final String name) throws InterruptedException {
+        servers.expireLease(name);
+        return acquire(servers.connect(), name);
     }
 
     private static long increment(final DataSource source, final HeldLock held) throws SQLException {

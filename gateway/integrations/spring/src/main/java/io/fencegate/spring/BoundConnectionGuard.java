@@ -23,6 +23,7 @@ final class BoundConnectionGuard implements TransactionSynchronization {
 
     private final ConnectionHolder holder;
     private final GuardedConnection guarded;
+    private Runnable restoreConnection;
     private boolean isRemoved;
 
     private BoundConnectionGuard(final ConnectionHolder holder, final GuardedConnection guarded) {
@@ -34,11 +35,21 @@ final class BoundConnectionGuard implements TransactionSynchronization {
     static GuardedConnection install(final DataSource dataSource, final FenceTable table) {
         final ConnectionHolder holder = (ConnectionHolder) TransactionSynchronizationManager.getResource(dataSource);
         final GuardedConnection guarded = new GuardedConnection(table);
-        EnclosingTransaction.register(dataSource, new BoundConnectionGuard(holder, guarded));
+        final BoundConnectionGuard callback = new BoundConnectionGuard(holder, guarded);
+        EnclosingTransaction.register(dataSource, callback);
         // Under JTA, Spring replaces a connection that is not in use when it suspends the transaction.
         holder.requested();
-        ReflectionUtils.invokeMethod(SET_CONNECTION, holder, guarded.proxy());
+        callback.restoreConnection = replace(holder, guarded.proxy());
         return guarded;
+    }
+
+    /** Makes Spring hand out another connection. The result undoes that, without restoring a transaction's guard. */
+    static Runnable replace(final ConnectionHolder holder, final Connection connection) {
+        final Connection bound = holder.getConnection();
+        final Connection previous =
+                GuardedConnection.isGuardedTransaction(bound) ? GuardedConnection.targetOf(bound) : bound;
+        ReflectionUtils.invokeMethod(SET_CONNECTION, holder, connection);
+        return () -> ReflectionUtils.invokeMethod(SET_CONNECTION, holder, previous);
     }
 
     /** Under JTA, a later callback closes the holder's connection. */
@@ -70,7 +81,7 @@ final class BoundConnectionGuard implements TransactionSynchronization {
     private void remove() {
         if (!isRemoved) {
             isRemoved = true;
-            ReflectionUtils.invokeMethod(SET_CONNECTION, holder, GuardedConnection.targetOf(guarded.proxy()));
+            restoreConnection.run();
             holder.released();
         }
     }

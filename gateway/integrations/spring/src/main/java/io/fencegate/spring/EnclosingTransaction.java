@@ -100,6 +100,7 @@ final class EnclosingTransaction implements TransactionSynchronization {
                     && find(dataSource) == null) {
                 TransactionSynchronizationManager.registerSynchronization(
                         new EnclosingTransaction(Key.current(dataSource)));
+                FencedCallbacks.onTransactionBegun(dataSource);
             }
         }
     }

@@ -1,19 +1,22 @@
 package io.fencegate.spring;
 
 import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.connection.HeldLockSet;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.jdbc.FencedTransactions;
+import io.fencegate.jdbc.internal.Claim;
+import io.fencegate.jdbc.internal.Claims;
 import io.fencegate.jdbc.internal.FenceTable;
-import io.fencegate.jdbc.internal.GuardedConnection;
+import io.fencegate.jdbc.internal.OwnTransaction;
+import io.fencegate.jdbc.internal.ThreadWork;
 import io.fencegate.jdbc.internal.TransactionFence;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.jdbc.datasource.DataSourceUtils;
-import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -31,6 +34,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 public final class FencedTransactionTemplate implements SmartInitializingSingleton {
     private final DataSource dataSource;
+    private final PlatformTransactionManager manager;
     private final TransactionTemplate transactions;
 
     /**
@@ -41,7 +45,8 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
      */
     public FencedTransactionTemplate(final DataSource dataSource, final PlatformTransactionManager transactionManager) {
         this.dataSource = Objects.requireNonNull(dataSource, "dataSource");
-        transactions = new TransactionTemplate(Objects.requireNonNull(transactionManager, "transactionManager"));
+        manager = Objects.requireNonNull(transactionManager, "transactionManager");
+        transactions = new TransactionTemplate(manager);
         EnclosingTransaction.track(dataSource, transactionManager);
     }
 
@@ -64,21 +69,31 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
      * Runs work in the current transaction, or else in a new one, and fences that transaction until it ends. If the
      * lock is released earlier, its lease is {@linkplain HeldLock#retain() retained} until then.
      *
+     * <p>Entities that JPA has loaded earlier are refreshed first. The work cannot suspend the transaction, as {@code
+     * REQUIRES_NEW} and {@code NOT_SUPPORTED} do. The callbacks that it registers for after the commit are fenced too.
+     *
      * @param held the lock, whose name selects the fence
      * @param work the statements
      * @throws LockLostException if the lock is lost, or a newer holder has begun; the transaction is rolled back
      * @throws org.springframework.dao.ConcurrencyFailureException if the current transaction's snapshot lacks an earlier
-     *     one under the lock; retry it
+     *     one under the lock, or an entity has pending changes and is outdated; retry it
      */
     public void run(final HeldLock held, final Runnable work) {
-        call(held, () -> {
-            work.run();
-            return null;
-        });
+        call(held, withoutResult(work));
     }
 
     /**
-     * Like {@link #run}, with a result.
+     * Like {@link #run(HeldLock, Runnable)}, and each lock of a set fences the transaction.
+     *
+     * @param held the locks
+     * @param work the statements
+     */
+    public void run(final HeldLockSet held, final Runnable work) {
+        call(held, withoutResult(work));
+    }
+
+    /**
+     * Like {@link #run(HeldLock, Runnable)}, with a result.
      *
      * @param <T> the result
      * @param held the lock, whose name selects the fence
@@ -86,56 +101,100 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
      * @return the work's result
      */
     public <T> T call(final HeldLock held, final Supplier<T> work) {
-        try {
-            if (!TransactionSynchronizationManager.isActualTransactionActive()
-                    && !TransactionSynchronizationManager.hasResource(dataSource)) {
-                // The fence then stays raised if the work fails.
-                FencedTransactions.run(dataSource, held, connection -> {});
-            }
-        } catch (final SQLException failure) {
-            throw JoinedFence.translate(failure);
-        }
-        return transactions.execute(status -> {
-            final TransactionFence fence = join(held);
-            boolean hasReturned = false;
-            try {
-                final T result = work.get();
-                hasReturned = true;
-                return result;
-            } finally {
-                if (!hasReturned) {
-                    fence.onWorkFailed();
-                }
-            }
-        });
+        return callUnder(List.of(held), work);
     }
 
-    private TransactionFence join(final HeldLock held) {
-        if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
-            throw new IllegalTransactionStateException(
-                    "A read-only transaction cannot be fenced, because the fence is a write. Remove readOnly.");
+    /**
+     * Like {@link #run(HeldLockSet, Runnable)}, with a result.
+     *
+     * @param <T> the result
+     * @param held the locks
+     * @param work the statements
+     * @return the work's result
+     */
+    public <T> T call(final HeldLockSet held, final Supplier<T> work) {
+        return callUnder(held.locks(), work);
+    }
+
+    private static Supplier<Void> withoutResult(final Runnable work) {
+        return () -> {
+            work.run();
+            return null;
+        };
+    }
+
+    private <T> T callUnder(final List<HeldLock> locks, final Supplier<T> work) {
+        if (ThreadWork.current() == ThreadWork.JDBC) {
+            throw ThreadWork.nestedCall();
         }
-        final boolean isBound = TransactionSynchronizationManager.hasResource(dataSource);
-        final Connection connection = DataSourceUtils.getConnection(dataSource);
-        try {
-            // Spring also binds a connection that a transaction on another database has used.
-            if (!isBound || connection.getAutoCommit()) {
-                throw new IllegalTransactionStateException(
-                        "The transaction manager does not manage this DataSource, so its statements cannot be fenced.");
+        // Another template's work may begin this transaction, because it is fenced.
+        final ThreadWork enclosing = ThreadWork.NONE.enter();
+        try (Claims claims = new Claims(locks)) {
+            final List<EarlierEntities> earlier = EarlierEntities.of(manager);
+            if (!TransactionSynchronizationManager.isActualTransactionActive()
+                    && !TransactionSynchronizationManager.hasResource(dataSource)) {
+                raise(claims.list(), earlier);
             }
-            final boolean isLocal = !(transactions.getTransactionManager() instanceof JtaTransactionManager);
-            final Connection target = GuardedConnection.targetOf(connection);
-            final FenceTable table = FenceTable.of(target, isLocal);
-            final TransactionFence fence = JoinedFence.enter(dataSource, table, held);
-            final GuardedConnection guard = target == connection
-                    ? BoundConnectionGuard.install(dataSource, table)
-                    : GuardedConnection.of(connection);
-            guard.keepAcrossSavepoints(fence);
-            return fence;
+            return transactions.execute(status -> {
+                final JoinedTransaction transaction = JoinedTransaction.join(dataSource, isLocal(), claims.list());
+                return runWork(transaction, () -> {
+                    if (transaction.hasNewFence()) {
+                        earlier.forEach(EarlierEntities::refresh);
+                    }
+                    return work.get();
+                });
+            });
+        } finally {
+            enclosing.enter();
+        }
+    }
+
+    private boolean isLocal() {
+        return !(manager instanceof JtaTransactionManager);
+    }
+
+    /**
+     * Commits the tokens, so that the fences stay raised if the work fails. An entity manager that is open for a whole
+     * request keeps its connection, and with a second one, concurrent requests could exhaust the pool.
+     */
+    private void raise(final List<Claim> claims, final List<EarlierEntities> earlier) {
+        if (isLocal() && !earlier.isEmpty()) {
+            earlier.get(0).withIdleConnection(connection -> raiseOn(connection, claims));
+            return;
+        }
+        try (Connection connection = dataSource.getConnection()) {
+            raiseOn(connection, claims);
         } catch (final SQLException failure) {
             throw JoinedFence.translate(failure);
+        }
+    }
+
+    private static void raiseOn(final Connection connection, final List<Claim> claims) {
+        try (OwnTransaction transaction = new OwnTransaction(connection, claims)) {
+            transaction.raise();
+        } catch (final SQLException failure) {
+            throw JoinedFence.translate(failure);
+        }
+    }
+
+    private static <T> T runWork(final JoinedTransaction transaction, final Supplier<T> work) {
+        TransactionSynchronizationManager.registerSynchronization(SuspensionGuard.INSTANCE);
+        final FencedCallbacks callbacks = FencedCallbacks.of(transaction);
+        final int callbacksBefore = callbacks.count();
+        boolean hasReturned = false;
+        ThreadWork.SPRING.enter();
+        try {
+            final T result = work.get();
+            hasReturned = true;
+            return result;
         } finally {
-            DataSourceUtils.releaseConnection(connection, dataSource);
+            ThreadWork.NONE.enter();
+            if (!hasReturned) {
+                transaction.fences().forEach(TransactionFence::onWorkFailed);
+            }
+            if (callbacks.count() > callbacksBefore) {
+                callbacks.fenceRegistered();
+            }
         }
     }
 }

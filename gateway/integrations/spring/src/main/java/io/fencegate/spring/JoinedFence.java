@@ -1,6 +1,6 @@
 package io.fencegate.spring;
 
-import io.fencegate.client.connection.HeldLock;
+import io.fencegate.jdbc.internal.Claim;
 import io.fencegate.jdbc.internal.FenceTable;
 import io.fencegate.jdbc.internal.TransactionFence;
 import java.sql.SQLException;
@@ -33,34 +33,43 @@ final class JoinedFence implements TransactionSynchronization {
         return known == null ? new UncategorizedSQLException(TASK, null, failure) : known;
     }
 
-    /** Returns the current transaction's fence for this token, and enters it unless it has already. */
-    static TransactionFence enter(final DataSource dataSource, final FenceTable table, final HeldLock held)
-            throws SQLException {
+    /** Returns the current transaction's fence for this token, or null. A fence of an earlier token gives way. */
+    static TransactionFence find(final DataSource dataSource, final Claim claim) throws SQLException {
         for (final TransactionSynchronization other : EnclosingTransaction.callbacksOf(dataSource)) {
             if (other instanceof JoinedFence earlier
                     && earlier.dataSource == dataSource
-                    && earlier.name.equals(held.name())) {
-                if (earlier.fence.covers(held)) {
+                    && earlier.name.equals(claim.name())) {
+                if (earlier.fence.covers(claim)) {
                     return earlier.fence;
                 }
                 earlier.fence.giveWay();
             }
         }
+        return null;
+    }
+
+    /** Enters a fence that the current transaction does not have yet. */
+    static TransactionFence enter(final DataSource dataSource, final FenceTable table, final Claim claim)
+            throws SQLException {
         table.createThrough(dataSource);
-        final TransactionFence fence = new TransactionFence(table, held);
+        final TransactionFence fence = new TransactionFence(table, claim.share());
         EnclosingTransaction.register(dataSource, new Exit(fence));
-        EnclosingTransaction.register(dataSource, new JoinedFence(dataSource, held.name(), fence));
+        EnclosingTransaction.register(dataSource, new JoinedFence(dataSource, claim.name(), fence));
         fence.enter();
         return fence;
     }
 
-    @Override
-    public void beforeCommit(final boolean isReadOnly) {
+    static void prepareCommit(final TransactionFence fence) {
         try {
             fence.prepareCommit();
         } catch (final SQLException failure) {
             throw translate(failure);
         }
+    }
+
+    @Override
+    public void beforeCommit(final boolean isReadOnly) {
+        prepareCommit(fence);
     }
 
     @Override

@@ -32,6 +32,7 @@ import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -154,7 +155,13 @@ final class TransactionManagerScenarios {
                 assertThrows(LockLostException.class, () -> in(Propagation.REQUIRED, () -> depositIn(mode, old)));
                 final Runnable fencedTwice = () -> fenced.run(held, () -> depositIn(mode, held));
                 if (isSeparate) {
-                    assertThrows(IllegalStateException.class, fencedTwice::run);
+                    assertThrows(IllegalTransactionStateException.class, fencedTwice::run);
+                    assertThrows(
+                            IllegalStateException.class,
+                            () -> in(Propagation.REQUIRED, () -> {
+                                fenced.run(held, this::deposit);
+                                depositIn(mode, held);
+                            }));
                 } else {
                     assertDeposits(1, mode, fencedTwice);
                 }

@@ -22,13 +22,15 @@ public abstract class FenceTable {
 
     final Connection connection;
     final TableLocator locator;
+    final String url;
 
     private final String missingTableState;
 
-    FenceTable(final TableLocator locator, final String missingTableState) {
+    FenceTable(final TableLocator locator, final String missingTableState) throws SQLException {
         this.locator = locator;
         this.missingTableState = missingTableState;
         connection = locator.connection;
+        url = connection.getMetaData().getURL();
     }
 
     public static FenceTable of(final Connection connection) throws SQLException {
@@ -69,6 +71,15 @@ public abstract class FenceTable {
 
     /** Takes a named lock without waiting. It lasts at least until the transaction ends. */
     abstract boolean tryLock(long key) throws SQLException;
+
+    /** Like {@link #tryLock}, for a named lock that is the same for all tables of fences. */
+    abstract boolean tryCommitLock(long key) throws SQLException;
+
+    /** Returns whether no other session has such a lock. */
+    abstract boolean isCommitLockFree(long key) throws SQLException;
+
+    /** Returns false only if no holder can have another table of fences. */
+    abstract boolean mayHaveOtherTables() throws SQLException;
 
     /** Makes a named lock that is taken outlast any commit or rollback, or else refuses those until {@link #allowEnd}. */
     abstract void keepLock(long key) throws SQLException;
@@ -169,10 +180,10 @@ public abstract class FenceTable {
         require(refusal);
     }
 
-    private boolean isFirstFallback(final DataSource dataSource) throws SQLException {
+    private boolean isFirstFallback(final DataSource dataSource) {
         return FALLBACKS
                 .computeIfAbsent(dataSource, key -> ConcurrentHashMap.newKeySet())
-                .add(connection.getMetaData().getURL() + " " + locator.scope.schema());
+                .add(url + " " + locator.scope.schema());
     }
 
     /** Locates the table, or throws. {@code refusal} is the failure to create it, or null. */

@@ -45,12 +45,31 @@ public final class GuardedConnection {
     /** How many of the fences are older than each savepoint. A savepoint from before this guard is not listed. */
     private final Map<Savepoint, Integer> fencesBefore = new WeakHashMap<>();
 
+    /** If there are any, each statement runs in a transaction of its own that they fence. */
+    private final List<Claim> claimsPerStatement;
+
     private volatile String commandRefused;
 
     /** Guards the table's connection. */
     public GuardedConnection(final FenceTable table) {
+        this(table, List.of());
+    }
+
+    private GuardedConnection(final FenceTable table, final List<Claim> claimsPerStatement) {
         this.table = table;
+        this.claimsPerStatement = claimsPerStatement;
         guarded = (Connection) new Guard(table.connection, null, "").proxy;
+    }
+
+    /** Returns a proxy for use after this guard's transaction, which fences and commits each statement on its own. */
+    public Connection fencingEachStatement(final List<Claim> claims) {
+        return new GuardedConnection(table, claims).proxy();
+    }
+
+    /** Returns whether the transaction that a connection is in has a guard. */
+    public static boolean isGuardedTransaction(final Connection connection) {
+        final GuardedConnection guard = of(connection);
+        return guard != null && guard.claimsPerStatement.isEmpty();
     }
 
     /** Returns the connection that a proxy guards, or the argument if it is no such proxy. */
@@ -172,11 +191,23 @@ public final class GuardedConnection {
                 table.beforeExecution(sql);
             }
             try {
-                final Object result = method.invoke(target, arguments);
+                final Object result = isExecution && !claimsPerStatement.isEmpty()
+                        ? invokeFenced(method, arguments)
+                        : method.invoke(target, arguments);
                 trackSavepoints(name, first, result);
                 return guard(result, method.getReturnType(), sql);
             } catch (final InvocationTargetException failure) {
                 throw failure.getCause();
+            }
+        }
+
+        private Object invokeFenced(final Method method, final Object[] arguments)
+                throws SQLException, ReflectiveOperationException {
+            try (OwnTransaction transaction = new OwnTransaction(table.connection, claimsPerStatement)) {
+                transaction.begin();
+                final Object result = method.invoke(target, arguments);
+                transaction.commitWork();
+                return result;
             }
         }
 

@@ -16,6 +16,11 @@ final class MariaDbTable extends FenceTable {
     private static final String KEY = "CONCAT('fencegate.', MD5(CONVERT(? USING utf8mb4)), '.', ?)";
 
     private static final String IS_OWNER = "SELECT IS_USED_LOCK(" + KEY + ") = CONNECTION_ID()";
+    private static final String IS_FREE = "SELECT COALESCE(IS_USED_LOCK(" + KEY + ") = CONNECTION_ID(), 1)";
+
+    /** No database has this name. */
+    private static final String ALL_DATABASES = "";
+
     private static final String MISSING_TABLE = "42S02";
     private static final int NO_SUCH_THREAD = 1094;
     private static final int ACCESS_DENIED = 1142;
@@ -30,7 +35,7 @@ final class MariaDbTable extends FenceTable {
 
     private record LockName(Object space, long key) {}
 
-    MariaDbTable(final Connection connection) {
+    MariaDbTable(final Connection connection) throws SQLException {
         super(new MariaDbLocator(connection), MISSING_TABLE);
     }
 
@@ -65,9 +70,29 @@ final class MariaDbTable extends FenceTable {
 
     @Override
     boolean tryLock(final long key) throws SQLException {
-        final boolean isLocked = number("SELECT GET_LOCK(" + KEY + ", 0)", lockSpace(), key) != 0;
+        return tryLockIn(lockSpace(), key);
+    }
+
+    @Override
+    boolean tryCommitLock(final long key) throws SQLException {
+        return tryLockIn(ALL_DATABASES, key);
+    }
+
+    @Override
+    boolean isCommitLockFree(final long key) throws SQLException {
+        return number(IS_FREE, ALL_DATABASES, key) != 0;
+    }
+
+    /** A login does not see the databases of other logins. */
+    @Override
+    boolean mayHaveOtherTables() {
+        return true;
+    }
+
+    private boolean tryLockIn(final Object space, final long key) throws SQLException {
+        final boolean isLocked = number("SELECT GET_LOCK(" + KEY + ", 0)", space, key) != 0;
         if (isLocked) {
-            keysLocked.push(new LockName(lockSpace(), key));
+            keysLocked.push(new LockName(space, key));
         }
         return isLocked;
     }

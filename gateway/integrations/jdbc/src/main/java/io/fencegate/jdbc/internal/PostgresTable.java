@@ -22,6 +22,12 @@ final class PostgresTable extends FenceTable {
     private static final String FROM_OWNER = " FROM pg_locks WHERE locktype = 'advisory' AND granted"
             + " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
             + " AND objsubid = 1 AND ((classid::bigint << 32) | objid::bigint) = ?";
+
+    /** Every login can read the catalog, but a snapshot lacks the tables that are newer. */
+    private static final String MAY_HAVE_OTHER_TABLES =
+            "SELECT (count(*) > 1 OR current_setting('transaction_isolation') NOT LIKE 'read %')::int"
+                    + " FROM pg_class WHERE relname = 'fencegate_fences' AND relkind <> 'v'";
+
     private static final String MISSING_TABLE = "42P01";
     private static final String IN_FAILED_TRANSACTION = "25P02";
 
@@ -34,7 +40,7 @@ final class PostgresTable extends FenceTable {
 
     private record Found(long nonce, boolean isCommitBlocked) {}
 
-    PostgresTable(final Connection connection, final boolean outlastsTransaction) {
+    PostgresTable(final Connection connection, final boolean outlastsTransaction) throws SQLException {
         super(new PostgresLocator(connection), MISSING_TABLE);
         this.outlastsTransaction = outlastsTransaction;
     }
@@ -64,6 +70,21 @@ final class PostgresTable extends FenceTable {
     @Override
     boolean tryLock(final long key) throws SQLException {
         return number("SELECT pg_try_advisory_xact_lock(?)::int", advisoryKey(key)) != 0;
+    }
+
+    @Override
+    boolean tryCommitLock(final long key) throws SQLException {
+        return number("SELECT pg_try_advisory_xact_lock(?)::int", key) != 0;
+    }
+
+    @Override
+    boolean isCommitLockFree(final long key) throws SQLException {
+        return number("SELECT CASE WHEN pg_try_advisory_lock(?) THEN pg_advisory_unlock(?)::int END", key, key) != 0;
+    }
+
+    @Override
+    boolean mayHaveOtherTables() throws SQLException {
+        return number(MAY_HAVE_OTHER_TABLES) != 0;
     }
 
     @Override

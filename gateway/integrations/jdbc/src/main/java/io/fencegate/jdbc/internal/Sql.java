@@ -18,6 +18,11 @@ final class Sql {
         T call() throws SQLException;
     }
 
+    /** Some statements without a result. */
+    interface Action {
+        void run() throws SQLException;
+    }
+
     /**
      * Converts the current row.
      *

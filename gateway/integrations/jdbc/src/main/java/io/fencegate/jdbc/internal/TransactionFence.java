@@ -1,9 +1,6 @@
 package io.fencegate.jdbc.internal;
 
-import io.fencegate.client.connection.HeldLock;
-import io.fencegate.client.connection.RetainedLease;
 import io.fencegate.client.error.FencegateException;
-import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.NotReachableException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -24,6 +21,11 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The resource's lock belongs to the session. If the work ends the transaction and goes on, a successor therefore
  * still begins only after the work or its session has ended. The lease is retained for as long.
+ *
+ * <p>Holders may have different tables, as two logins with their own schemas do, and may be unable to read each other's.
+ * A third named lock, the commit lock, is the same for all tables. A holder has it from a last confirmation of its lease
+ * until its commit, and a successor begins only once that lock is free. So an earlier holder has either committed by then,
+ * or fails the confirmation. It is held so briefly because another deployment may use the same name on this server.
  */
 public final class TransactionFence {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
@@ -33,11 +35,10 @@ public final class TransactionFence {
     private static final Map<Entrant, TransactionFence> OPEN = new ConcurrentHashMap<>();
 
     private final FenceTable table;
-    private final HeldLock held;
+    private final Claim claim;
     private final String name;
     private final long token;
     private final Entrant entrant;
-    private final RetainedLease lease;
     private State state = State.NEW;
     private long nonce;
     private boolean hasWorkFailed;
@@ -53,26 +54,13 @@ public final class TransactionFence {
 
     private record Entrant(Thread thread, String database, String name, long token) {}
 
-    /** Retains the lease until {@link #exit}. */
-    public TransactionFence(final FenceTable table, final HeldLock held) throws SQLException {
+    /** {@link #exit} closes the claim. */
+    public TransactionFence(final FenceTable table, final Claim claim) {
         this.table = table;
-        this.held = held;
-        name = held.name();
-        token = held.token();
-        entrant = new Entrant(
-                Thread.currentThread(), table.connection.getMetaData().getURL(), name, token);
-        lease = held.retain();
-    }
-
-    /** Throws if the lock is known to be lost, or its token is below the stored one. */
-    public static void refuseIfStale(final HeldLock held, final long tokenStored) {
-        if (tokenStored > held.token()) {
-            throw new LockLostException(
-                    held.name(), held.token(), "the database has the higher token " + tokenStored, null);
-        }
-        if (!held.isHeld()) {
-            throw new LockLostException(held.name(), held.token(), "its lease has ended", null);
-        }
+        this.claim = claim;
+        name = claim.name();
+        token = claim.token();
+        entrant = new Entrant(Thread.currentThread(), table.url, name, token);
     }
 
     /**
@@ -87,9 +75,10 @@ public final class TransactionFence {
         table.require(null);
         final long tokenStored = table.locator.withRights(() -> {
             lockNames();
+            await(() -> table.isCommitLockFree(commitKey()), this::refuseWhileCommitting);
             return table.lockRow(name);
         });
-        refuseIfStale(held, tokenStored);
+        claim.refuseIfStale(tokenStored);
         if (tokenStored == 0) {
             checkFirstUse();
         }
@@ -110,7 +99,7 @@ public final class TransactionFence {
     private void checkFirstUse() throws SQLException {
         final TableLocator.Location shadowed = table.locator.findShadowed();
         try {
-            confirmLease();
+            claim.confirm();
         } catch (final NotReachableException | IllegalStateException unreachableOrClosed) {
             if (shadowed != null) {
                 throw unreachableOrClosed;
@@ -152,13 +141,30 @@ public final class TransactionFence {
     }
 
     /** Returns whether further work under a hold of the same lock can use this fence. Throws if that hold has ended. */
-    public boolean covers(final HeldLock other) {
-        refuseIfStale(other, 0);
+    public boolean covers(final Claim other) {
+        other.refuseIfStale(0);
         return state == State.WORKING && other.token() == token;
     }
 
-    /** Allows the commit. Throws if the transaction has failed or was rolled back, which the work may have missed. */
+    /**
+     * Allows the commit. Throws if the transaction has failed or was rolled back, which the work may have missed, or if
+     * a successor may have begun in another table.
+     */
     public void prepareCommit() throws SQLException {
+        prepare(() -> {
+            await(() -> table.tryCommitLock(commitKey()), this::refuseWhileCommitting);
+            if (table.mayHaveOtherTables()) {
+                claim.confirm();
+            }
+        });
+    }
+
+    /** Allows the commit of a transaction that has only stored the token, which is safe without a lease. */
+    void prepareCommitOfToken() throws SQLException {
+        prepare(() -> {});
+    }
+
+    private void prepare(final Sql.Action lastCheck) throws SQLException {
         if (state == State.PREPARED || state == State.EXITED) {
             return;
         }
@@ -166,6 +172,7 @@ public final class TransactionFence {
             table.checkNoEndRefused();
             table.locator.refreshScope();
             table.locator.checkSameTable();
+            lastCheck.run();
         }
         if (state != State.WORKING || !table.locator.withRights(() -> table.allowCommit(name, nonce))) {
             throw new SQLException("The fenced transaction ended before its work did: resource=" + name);
@@ -216,7 +223,7 @@ public final class TransactionFence {
                 settle(isLateWork);
             }
             table.unlockAll();
-        } catch (final SQLException | FencegateException failure) {
+        } catch (final SQLException | FencegateException | IllegalStateException failure) {
             abort();
             if (isLateWork) {
                 throw new IllegalStateException(
@@ -227,7 +234,7 @@ public final class TransactionFence {
         } finally {
             state = State.EXITED;
             OPEN.remove(entrant, this);
-            lease.close();
+            claim.close();
         }
     }
 
@@ -312,15 +319,25 @@ public final class TransactionFence {
                 + name + " table=" + table.locator.location().name() + ". Retry when it has ended.");
     }
 
+    /** It is not terminated, because it may be another deployment's. */
+    private void refuseWhileCommitting() throws SQLException {
+        throw new SQLTransientException("A transaction under this name is paused in its commit, with another table of"
+                + " fences: resource=" + name + ". Retry when it has ended.");
+    }
+
     private void lock(final long key, final Overdue overdue) throws SQLException {
+        await(() -> table.tryLock(key), () -> {
+            refuseIfOwnerIsPrepared(key);
+            overdue.onLock(key);
+        });
+    }
+
+    private void await(final Sql.Call<Boolean> attempt, final Sql.Action overdue) throws SQLException {
         long patientUntilNs = System.nanoTime() + PATIENCE_NS;
-        for (long pauseMs = 1; !table.tryLock(key); pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS)) {
-            if (!lease.isHeld()) {
-                refuseIfStale(held, 0);
-            }
+        for (long pauseMs = 1; !attempt.call(); pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS)) {
+            claim.refuseIfStale(0);
             if (System.nanoTime() - patientUntilNs >= 0) {
-                refuseIfOwnerIsPrepared(key);
-                overdue.onLock(key);
+                overdue.run();
                 patientUntilNs = System.nanoTime() + PATIENCE_NS;
             }
             pause(pauseMs);
@@ -337,20 +354,14 @@ public final class TransactionFence {
 
     /** The owner may be a successor whose token is not committed yet. A pause can outdate the first check. */
     private void terminateOwner(final long key) throws SQLException {
-        confirmLease();
+        claim.confirm();
         table.terminateOwner(key);
-        confirmLease();
+        claim.confirm();
     }
 
     private IllegalStateException nestedTransaction() {
         return new IllegalStateException(
                 "This thread is already in another transaction under the lock: resource=" + name);
-    }
-
-    private void confirmLease() {
-        if (!lease.isConfirmed()) {
-            throw new LockLostException(name, token, "its lease has ended", null);
-        }
     }
 
     private void pause(final long milliseconds) throws SQLException {
@@ -364,6 +375,10 @@ public final class TransactionFence {
 
     private long tokenKey() {
         return keyOf(name + "\n" + token);
+    }
+
+    private long commitKey() {
+        return keyOf(name + "\ncommit");
     }
 
     /** Holders of different releases must agree on it. */
