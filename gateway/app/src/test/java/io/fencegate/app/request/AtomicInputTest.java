@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.output.JsonObject;
+import io.fencegate.codecs.WireLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +24,7 @@ class AtomicInputTest {
     @Test
     void lineEndsDoNotCountTowardsTheLimit() throws IOException {
         final byte[] full = ("x".repeat(64 << 10) + "\r\n").repeat(16).getBytes(StandardCharsets.US_ASCII);
-        assertEquals(16, input.readLines(new ByteArrayInputStream(full), false).size());
+        assertEquals(16, input.readLines(linesOf(new ByteArrayInputStream(full))).size());
     }
 
     @ParameterizedTest(name = "lines of {0} bytes: {1}")
@@ -42,7 +43,7 @@ class AtomicInputTest {
                 return ++count % (lineLength + 1) == 0 ? '\n' : 'x';
             }
         };
-        final CommandException refused = assertThrows(CommandException.class, () -> input.readLines(endless, false));
+        final CommandException refused = assertThrows(CommandException.class, () -> input.readLines(linesOf(endless)));
         assertTrue(refused.getMessage().contains(expected), refused.getMessage());
     }
 
@@ -55,5 +56,9 @@ class AtomicInputTest {
     @Test
     void anOffsetIsDecimalAndMayHaveBlanksAroundIt() {
         assertEquals(10, Formats.parseOffset("--if-next", " 010\r"));
+    }
+
+    private static LineBatches linesOf(final InputStream in) {
+        return new LineBatches(in, WireLimits.PAYLOAD_LENGTH_MAX, false, true);
     }
 }
