@@ -23,7 +23,8 @@ public final class LimitAgreement {
      * @param own this member's limits
      * @param unreported the likely limits of a member of an earlier release, which reports none
      * @param certain what applies once such a member follows this one, because it stops at a fence beyond its limits
-     * @param remembered the last result of {@link #agreed()} before this start, or else {@code unreported}
+     * @param remembered the last result of {@link #agreed()} before this start, or else {@code own}; the only
+     *     member of a cluster ignores it
      */
     public LimitAgreement(
             final int memberId,
@@ -37,7 +38,7 @@ public final class LimitAgreement {
         this.unreported = unreported.min(own);
         this.certain = certain.min(own);
         reported = new TableLimits[members];
-        agreed = remembered.min(own);
+        agreed = members == 1 ? own : remembered.min(own);
         onTerm();
     }
 

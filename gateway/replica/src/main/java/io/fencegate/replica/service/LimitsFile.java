@@ -14,8 +14,8 @@ import org.agrona.concurrent.Agent;
 
 /**
  * Stores the limits that all members have in the file {@code limits} beside the journal, as two numbers. They then also
- * apply after all members have restarted, although one stays down. Without the file, a member assumes the limits of an
- * earlier release until it hears from a leader, or from all followers.
+ * apply after all members have restarted, although one stays down. Without the file, as after a resize, a member uses its
+ * own limits until it hears of lower ones.
  *
  * <p>The agent has a thread of its own.
  */
@@ -37,15 +37,15 @@ public final class LimitsFile implements Agent {
     public LimitsFile(final GatewayConfig config, final int memberId, final int members) {
         file = config.journal().directory().toAbsolutePath().normalize().resolveSibling("limits");
         final FenceLimits own = config.fences();
-        final TableLimits unreported = ofEarlierRelease(own);
+        final TableLimits ownLimits = new TableLimits(own.resourcesMax(), own.nameBytesMax());
         stored = read().orElse(null);
         agreement = new LimitAgreement(
                 memberId,
                 members,
-                new TableLimits(own.resourcesMax(), own.nameBytesMax()),
-                unreported,
+                ownLimits,
+                ofEarlierRelease(own),
                 certainOf(own),
-                stored == null ? unreported : stored);
+                stored == null ? ownLimits : stored);
     }
 
     /** {@return the agreement whose result is stored} */

@@ -12,10 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The file in which a member remembers the fence table's limits. */
 class LimitsFileTest {
     private static final FenceLimits AUTOMATIC = new FenceLimits(1 << 20, 128L << 20, 64, FenceLimits.Origin.AUTOMATIC);
+    private static final TableLimits MILLION = new TableLimits(1 << 20, 128L << 20);
     private static final TableLimits EARLIER_DEFAULTS = new TableLimits(65_536, 2 << 20);
 
     @TempDir
@@ -24,7 +27,6 @@ class LimitsFileTest {
     @Test
     void theLimitsOfAllMembersOutlastARestart() throws IOException {
         final LimitsFile first = open(AUTOMATIC);
-        assertEquals(EARLIER_DEFAULTS, first.agreement().agreed());
         first.agreement().onLeader(500_000, 64 << 20);
         first.doWork();
 
@@ -32,17 +34,39 @@ class LimitsFileTest {
                 new TableLimits(500_000, 64 << 20), open(AUTOMATIC).agreement().agreed());
 
         Files.writeString(directory.resolve("limits"), "500000 671");
-        assertEquals(EARLIER_DEFAULTS, open(AUTOMATIC).agreement().agreed());
+        assertEquals(MILLION, open(AUTOMATIC).agreement().agreed());
+    }
+
+    /** A resize leaves no file, and a majority serves without the other members. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 5})
+    void aNewDirectoryAdmitsAMillionNamesBeforeEveryMemberHasReported(final int members) {
+        final LimitAgreement leader = open(AUTOMATIC, members).agreement();
+        for (int follower = 1; follower <= members / 2; follower++) {
+            leader.onFollower(follower, MILLION.resources(), MILLION.nameBytes());
+        }
+
+        assertEquals(MILLION, leader.agreed());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 5})
+    void aStoredLimitRisesOnceEveryMemberHasAHigherOne(final int members) throws IOException {
+        Files.writeString(directory.resolve("limits"), "65536 2097152\n");
+        final LimitAgreement leader = open(AUTOMATIC, members).agreement();
+        for (int follower = 1; follower < members; follower++) {
+            assertEquals(EARLIER_DEFAULTS, leader.agreed());
+            leader.onFollower(follower, MILLION.resources(), MILLION.nameBytes());
+        }
+
+        assertEquals(MILLION, leader.agreed());
     }
 
     @Test
     void anEarlierReleaseIsAssumedToHaveTheSameSettings() {
         assertEquals(
-                new TableLimits(200_000, 2 << 20),
-                open(new FenceLimits(200_000, 128 * 200_000, 64)).agreement().agreed());
-        assertEquals(
-                new TableLimits(200_000, 8 << 20),
-                open(new FenceLimits(200_000, 8 << 20, 64)).agreement().agreed());
+                new TableLimits(200_000, 2 << 20), underEarlierRelease(new FenceLimits(200_000, 128 * 200_000, 64)));
+        assertEquals(new TableLimits(200_000, 8 << 20), underEarlierRelease(new FenceLimits(200_000, 8 << 20, 64)));
     }
 
     @Test
@@ -57,6 +81,12 @@ class LimitsFileTest {
                 besideEarlierRelease(new FenceLimits(1 << 20, 8 << 20, 64, FenceLimits.Origin.AUTOMATIC)));
     }
 
+    private TableLimits underEarlierRelease(final FenceLimits limits) {
+        final LimitAgreement follower = open(limits).agreement();
+        follower.onLeader(0, 0);
+        return follower.agreed();
+    }
+
     private TableLimits besideEarlierRelease(final FenceLimits limits) {
         final LimitAgreement leader = open(limits).agreement();
         leader.onFollower(1, 0, 0);
@@ -64,10 +94,14 @@ class LimitsFileTest {
     }
 
     private LimitsFile open(final FenceLimits limits) {
+        return open(limits, 3);
+    }
+
+    private LimitsFile open(final FenceLimits limits, final int members) {
         return new LimitsFile(
                 GatewayConfig.of("unused", JournalConfig.of(directory.resolve("journal")))
                         .withFences(limits),
                 0,
-                3);
+                members);
     }
 }
