@@ -1,7 +1,8 @@
 package io.fencegate.app.stat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.fencegate.core.metrics.TimeMetric;
-import io.prometheus.metrics.exporter.httpserver.HTTPServer;
+import io.prometheus.metrics.exporter.common.PrometheusScrapeHandler;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
@@ -24,6 +25,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 
 /**
  * Serves the counters of the local servers to Prometheus. Each scrape maps and reads their files again.
@@ -36,10 +39,12 @@ final class MetricsServer implements AutoCloseable {
             Map.of("limits", "limit", "errorLog", "error", "backupTimeSeconds", "partition");
     private static final double MICROS_PER_SECOND = 1e6;
 
-    private final HTTPServer server;
+    private final HttpServer server;
+    private final ExecutorService executor;
 
-    private MetricsServer(final HTTPServer server) {
+    private MetricsServer(final HttpServer server, final ExecutorService executor) {
         this.server = server;
+        this.executor = executor;
     }
 
     /**
@@ -54,22 +59,25 @@ final class MetricsServer implements AutoCloseable {
             final List<ServerStats> stats = check.read();
             return snapshots(stats, check.evaluate(stats));
         });
-        return new MetricsServer(HTTPServer.builder()
-                .inetAddress(address.getAddress())
-                .port(address.getPort())
-                .executorService(new EvictingExecutor())
-                .registry(registry)
-                .defaultHandler(new HealthHandler(check))
-                .buildAndStart());
+        final PrometheusScrapeHandler scrapes = new PrometheusScrapeHandler(registry);
+        final HttpServer server = HttpServer.create(address, 0);
+        final ExecutorService executor = new EvictingExecutor();
+        server.setExecutor(executor);
+        server.createContext("/", new HealthHandler(check));
+        server.createContext("/metrics", exchange -> scrapes.handleRequest(new TextExchange(exchange)));
+        // The server's own thread is a daemon only if the one that starts it is.
+        CompletableFuture.runAsync(server::start, executor).join();
+        return new MetricsServer(server, executor);
     }
 
     int port() {
-        return server.getPort();
+        return server.getAddress().getPort();
     }
 
     @Override
     public void close() {
-        server.close();
+        server.stop(0);
+        executor.shutdown();
     }
 
     private static MetricSnapshots snapshots(final List<ServerStats> stats, final List<ServerHealth> servers) {

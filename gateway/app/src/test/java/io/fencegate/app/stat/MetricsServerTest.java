@@ -21,11 +21,16 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What Prometheus is served of the roles that run. */
 @Tag("system")
 @Timeout(60)
 class MetricsServerTest {
+    private static final String PROTOBUF =
+            "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited";
+
     private final ServerStats gateway = new ServerStats("gateway", "");
     private final ServerStats node = new ServerStats("sequencer", "node2");
 
@@ -55,6 +60,29 @@ class MetricsServerTest {
             assertContains("fencegate_gateway_answers_total{verdict=\"STALE_TOKEN\"} 4.0", second);
             assertContains("fencegate_sequencer_limits{limit=\"leases\",name=\"node2\"} 100.0", first);
             assertContains("fencegate_sequencer_info{keys=\"0a,0b\",name=\"node2\"} 1", first);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                PROTOBUF + ";q=0.7,text/plain;version=0.0.4;q=0.3 | text/plain",
+                PROTOBUF + ";q=0.6,application/openmetrics-text;version=1.0.0;q=0.5 | application/openmetrics-text",
+                "text/plain, " + PROTOBUF + " | text/plain",
+                PROTOBUF + " | text/plain"
+            })
+    void aScraperThatAcceptsProtobufGetsText(final String accept, final String type) throws Exception {
+        gateway.put("state", "SERVING");
+        gateway.put("journalPosition", 7L);
+        final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (MetricsServer server =
+                MetricsServer.start(address, new HealthCheck(() -> List.of(gateway), List::of, null))) {
+            final HttpResponse<String> response = request(server, "/metrics", accept);
+
+            final String served = response.headers().firstValue("Content-Type").orElseThrow();
+            assertTrue(served.startsWith(type), served);
+            assertTrue(response.body().contains("fencegate_gateway_journal_position"), response.body());
         }
     }
 
@@ -100,12 +128,18 @@ class MetricsServerTest {
 
     private static List<String> get(final MetricsServer server, final String path)
             throws IOException, InterruptedException {
+        return request(server, path, "*/*").body().lines().toList();
+    }
+
+    private static HttpResponse<String> request(final MetricsServer server, final String path, final String accept)
+            throws IOException, InterruptedException {
         final HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + server.port() + path))
+                .header("Accept", accept)
                 .timeout(Duration.ofSeconds(30))
                 .build();
         final HttpResponse<String> response =
                 HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
         assertEquals(200, response.statusCode(), response.body());
-        return response.body().lines().toList();
+        return response;
     }
 }
