@@ -44,7 +44,7 @@ spec:
   automountServiceAccountToken: false
   # Service links would add variables that start with FENCEGATE_.
   enableServiceLinks: false
-  terminationGracePeriodSeconds: {{ eq .name "proxy" | ternary 180 60 }}
+  terminationGracePeriodSeconds: 180
   {{- include "fencegate.podSettings" . | nindent 2 }}
   {{- if ne $values.antiAffinity "none" }}
   {{- $term := dict "topologyKey" $values.topologyKey "labelSelector" (dict "matchLabels" (include "fencegate.selector" . | fromYaml)) }}

@@ -1,5 +1,6 @@
 package io.fencegate.app.lifecycle;
 
+import io.fencegate.proxy.relay.GradualClose;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -14,6 +15,14 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ShutdownSignal implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_SECONDS = 20;
+
+    /** For a pod's preStop hook, which counts against its grace period, and for the JVM's exit. */
+    private static final long MARGIN_SECONDS = 10;
+
+    /** What a service manager must allow any server after SIGTERM: a proxy moves its clients, and then all closes. */
+    public static final long GRACE_SECONDS =
+            TimeUnit.NANOSECONDS.toSeconds(GradualClose.DURATION_MAX_NS) + CLOSE_TIMEOUT_SECONDS + MARGIN_SECONDS;
+
     private static final int TERMINATED = 143;
 
     /** A signal to the whole process group arrives twice if the parent forwards it too. */

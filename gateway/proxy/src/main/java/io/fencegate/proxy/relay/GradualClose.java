@@ -23,8 +23,8 @@ public final class GradualClose {
     /** Requests to move may be this many times as frequent. */
     private static final int MOVE_SPEED_UP = 4;
 
-    /** With the 20 s in which a server closes, this is within the 180 s that the systemd units allow. */
-    static final long DURATION_MAX_NS = TimeUnit.SECONDS.toNanos(150);
+    /** After this time, the remaining connections are closed at once. */
+    public static final long DURATION_MAX_NS = TimeUnit.SECONDS.toNanos(150);
 
     private final Queue<Move> moving = new ArrayDeque<>();
     private final Queue<Client> waiting;

@@ -107,7 +107,7 @@ public class SupervisedServer {
     /**
      * Sends SIGTERM and waits for the exit.
      *
-     * @throws CommandException VIOLATION unless the server exits with 0 within the units' TimeoutStopSec
+     * @throws CommandException VIOLATION unless the server exits with 0 within 30 s, which is ample without a crowd of clients
      */
     public void stop() {
         final long deadlineNs = System.nanoTime() + STOP_TIMEOUT_NS;
