@@ -96,6 +96,11 @@ public record ProxyConfig(
         }
     }
 
+    /** Returns whether a client that connects to a host would accept the certificate's names, or needs no TLS. */
+    public boolean isCertifiedFor(final String host) {
+        return !hasTls() || TlsServer.isFor(tlsFiles(), host);
+    }
+
     TlsFiles tlsFiles() {
         return new TlsFiles(tlsCertificate, tlsKey, tlsClientCa);
     }

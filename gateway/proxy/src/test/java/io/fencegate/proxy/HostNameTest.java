@@ -1,6 +1,7 @@
 package io.fencegate.proxy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,8 @@ import io.fencegate.client.login.Login;
 import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.tls.HostNameCheck;
 import io.fencegate.proxy.metrics.ProxyCounter;
+import io.fencegate.proxy.tls.TlsFiles;
+import io.fencegate.proxy.tls.TlsServer;
 import io.fencegate.testsupport.Jvm;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,6 +49,27 @@ class HostNameTest {
         HostNameCheck.verify(host, (X509Certificate) certificateFor(right).certificate());
         final X509Certificate other = (X509Certificate) certificateFor(wrong).certificate();
         assertThrows(CertificateException.class, () -> HostNameCheck.verify(host, other));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2, B.example, b.EXAMPLE, c.example",
+        "2, *.a.example, b.a.example, c.b.a.example",
+        "7, 10.0.0.2, 10.0.0.2, 10.0.0.3",
+        "7, fd00::2, [FD00::2], [fd00::3]"
+    })
+    void aProxyKnowsWhichHostsItsCertificateNames(
+            final int type, final String name, final String named, final String other, @TempDir final Path directory)
+            throws Exception {
+        final TestCertificate certificate =
+                new TestCertificate("EC", Instant.now().plus(Duration.ofDays(1)), null, new GeneralName(type, name));
+        final TlsFiles files = new TlsFiles(
+                TestCertificate.write(directory.resolve("tls.crt"), certificate.certificatePem()),
+                TestCertificate.write(directory.resolve("tls.key"), certificate.keyPem()),
+                null);
+
+        assertTrue(TlsServer.isFor(files, named));
+        assertFalse(TlsServer.isFor(files, other));
     }
 
     /** A JVM reads the properties for its hosts file and its TLS extensions only once. */

@@ -10,7 +10,9 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.control.ProxyState;
 import io.fencegate.assembly.driver.ProxyCountersFile;
+import io.fencegate.assembly.host.TcpPort;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureText;
@@ -54,6 +56,11 @@ public final class ProxyServer {
     private final boolean isRestarted;
     private final ProxyThreads threads = new ProxyThreads(this::onFailure);
     private volatile Throwable failure;
+    private volatile ProxyState state = ProxyState.USABLE;
+
+    /** What the last check has made of the certificate. */
+    private ProxyState onceStarted = ProxyState.USABLE;
+
     private ProxyConfig config;
     private ProxyCountersFile counters;
 
@@ -119,6 +126,30 @@ public final class ProxyServer {
     }
 
     /**
+     * Finds out, before the launch, whether the TLS files and the port can be used, and logs what is in the way.
+     *
+     * @param ownHost the host's name in its cluster, by which clients know a proxy that listens on every address
+     */
+    public void check(final String ownHost) {
+        try {
+            config.checkTlsFiles();
+            final boolean isWildcard = config.listen().getAddress().isAnyLocalAddress();
+            final boolean isNamed = config.isCertifiedFor(isWildcard ? ownHost : ProxySettings.host(configuration));
+            onceStarted = isNamed ? ProxyState.USABLE : ProxyState.UNNAMED;
+            TcpPort.requireFree(config.listen());
+            state = onceStarted;
+        } catch (final IllegalArgumentException | AssemblyException unusable) {
+            state = ProxyState.blockedBy(unusable.getMessage());
+            warn("the proxy cannot start: " + unusable.getMessage());
+        }
+    }
+
+    /** Returns what the last check has found, or the last attempt to start. Any thread. */
+    public ProxyState state() {
+        return state;
+    }
+
+    /**
      * Starts to listen as soon as the servers' addresses are known, even if they are down.
      *
      * @return the address, as {@code host:port} with the bound port
@@ -175,6 +206,7 @@ public final class ProxyServer {
             throw new ConfigurationException(unusable.getMessage());
         }
         servers = addresses;
+        state = onceStarted;
         config = ProxySettings.read(configuration, proxy.address().getPort());
         ServerLog.writeLater(
                 Level.INFO,
@@ -205,6 +237,7 @@ public final class ProxyServer {
                 start(addresses);
             }
         } catch (final ConfigurationException unusable) {
+            state = ProxyState.blockedBy(unusable.getMessage());
             warn((isRestarted ? "the proxy cannot start, and keeps trying: " : "the proxy cannot follow its servers: ")
                     + unusable.getMessage());
         } catch (final RuntimeException unexpected) {

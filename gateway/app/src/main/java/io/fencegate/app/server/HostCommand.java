@@ -4,7 +4,6 @@ import io.fencegate.app.lifecycle.DataDisk;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.proxy.ProxyServer;
 import io.fencegate.app.proxy.ProxySettings;
-import io.fencegate.app.proxy.ProxyTarget;
 import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
@@ -29,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -173,14 +171,10 @@ public final class HostCommand extends ServerCommand {
         if (!new Creation(configuration, directory, node).isMember()) {
             HostChecks.requireSameSecret(ClusterSecret.fingerprint(configuration), others);
         }
-        final Optional<Function<ServerEndpoints, String>> proxy = ProxyServer.besideServers(configuration)
-                .map(beside -> servers -> beside.launch(
-                        ProxyTarget.withOwnDriver(servers, configuration, directory, components),
-                        directory,
-                        components));
-        server = new HostServer(
-                new HostSetup(configuration, directory, listedHosts, node, checkWait.duration(), components.listener()),
-                components);
-        return server.start(proxy);
+        final HostSetup setup =
+                new HostSetup(configuration, directory, listedHosts, node, checkWait.duration(), components.listener());
+        server = new HostServer(setup, components);
+        return server.start(
+                ProxyServer.besideServers(configuration).map(proxy -> new ProxyOfHost(proxy, setup, components)));
     }
 }

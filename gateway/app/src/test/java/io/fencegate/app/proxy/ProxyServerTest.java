@@ -9,6 +9,7 @@ import io.fencegate.app.lifecycle.TerminalListener;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.control.ProxyState;
 import io.fencegate.assembly.driver.ProxyCountersFile;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.client.connection.address.GatewayAddress;
@@ -16,6 +17,8 @@ import io.fencegate.cluster.config.PortFinder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -83,6 +86,36 @@ class ProxyServerTest {
         } finally {
             CloseHelper.closeAll(crowd);
         }
+    }
+
+    @Test
+    void aCheckFindsATakenPortUntilItIsFree() throws IOException {
+        final int port = PortFinder.inARow(HOST, 4);
+        final ProxyServer server =
+                ProxyServer.besideServers(configuration(port)).orElseThrow();
+        try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getByName(HOST))) {
+            server.check(HOST);
+
+            final String obstacle = server.state().obstacle().orElseThrow();
+            assertTrue(obstacle.contains("endpoint=" + HOST + ":" + taken.getLocalPort()), obstacle);
+        }
+
+        server.check(HOST);
+
+        assertEquals(ProxyState.USABLE, server.state());
+    }
+
+    @Test
+    void aCheckFindsAMissingTlsFile(@TempDir final Path directory) {
+        final String missing = directory.resolve("missing").toString();
+        final Configuration configuration = configuration(PortFinder.inARow(HOST, 4))
+                .with(Map.of(Settings.PROXY_TLS_CERTIFICATE, missing, Settings.PROXY_TLS_KEY, missing), "test");
+        final ProxyServer server = ProxyServer.besideServers(configuration).orElseThrow();
+
+        server.check(HOST);
+
+        final String obstacle = server.state().obstacle().orElseThrow();
+        assertTrue(obstacle.contains(missing), obstacle);
     }
 
     private static Configuration configuration(final int port) {

@@ -101,8 +101,10 @@ public final class Replacement {
         }
         survey.requireUpgraded();
         survey.requireSameSecrets(client, newHost);
+        survey.requireUsableProxy(client, newHost);
         final HostList next =
                 survey.current().replacing(slot, newHost, survey.current().version() + 1);
+        survey.requireSomeProxy(client, next.members());
         for (final String host : others) {
             final HostList own = survey.states().get(host).list();
             if (!next.follows(own)) {

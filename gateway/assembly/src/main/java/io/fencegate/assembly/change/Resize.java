@@ -3,6 +3,7 @@ package io.fencegate.assembly.change;
 import io.fencegate.assembly.control.ControlClient;
 import io.fencegate.assembly.control.FinalStates;
 import io.fencegate.assembly.control.HostList;
+import io.fencegate.assembly.control.HostState;
 import io.fencegate.assembly.control.Message;
 import io.fencegate.assembly.control.Request;
 import io.fencegate.assembly.report.AssemblyException;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -71,6 +73,7 @@ public final class Resize {
         final Survey latest = Survey.of(client, hosts);
         requireServing(latest);
         target.forEach(host -> latest.requireSameSecrets(client, host));
+        requireProxies(latest, plan);
         final HostList winner = finish(latest, plan);
         if (!Set.copyOf(winner.members()).equals(Set.copyOf(target))) {
             throw new AssemblyException(
@@ -82,7 +85,13 @@ public final class Resize {
     /** Finishes a resize that has retired the sequencer of some hosts, if there is one. */
     public void finishUnfinished(final List<String> hosts) {
         final Survey survey = Survey.of(client, hosts);
-        survey.unfinished().ifPresent(plan -> start(handOver(survey, plan)));
+        survey.unfinished().ifPresent(plan -> {
+            try {
+                start(handOver(survey, plan));
+            } catch (final AssemblyException failed) {
+                throw unfinished(survey, plan, failed);
+            }
+        });
     }
 
     private void prepare(final Survey survey, final HostList plan) {
@@ -95,6 +104,7 @@ public final class Resize {
         }
         requireServing(survey);
         survey.requireUpgraded();
+        requireProxies(survey, plan);
         progress.accept("step prepare: from " + survey.current().membersText() + " to " + plan.membersText());
         new Responses(
                         client,
@@ -117,6 +127,11 @@ public final class Resize {
                     "a majority of the hosts must be ready, so nothing was changed: members="
                             + survey.current().membersText() + " ready=" + String.join(",", survey.ready()));
         }
+    }
+
+    private void requireProxies(final Survey survey, final HostList plan) {
+        plan.members().forEach(host -> survey.requireUsableProxy(client, host));
+        survey.requireSomeProxy(client, plan.members());
     }
 
     private void copy(final Survey survey, final HostList plan) {
@@ -159,12 +174,38 @@ public final class Resize {
             tell(leaving(survey, winner), Message.EMPTY.with(winner));
             return winner;
         } catch (final AssemblyException failed) {
-            throw new AssemblyException(
-                    FailureKind.UNREACHABLE,
-                    "the resize is unfinished, and writes may be paused: " + failed.getMessage() + ". Start the missing"
-                            + " hosts, and run the command again. If a majority of the new hosts has lost its"
-                            + " directory since, use server restore");
+            throw unfinished(survey, plan, failed);
         }
+    }
+
+    /** A lost directory may have served, so its slot is never founded again. Without a majority, no rerun can help. */
+    private AssemblyException unfinished(final Survey survey, final HostList plan, final AssemblyException cause) {
+        final List<String> old = survey.current().members();
+        final Map<String, HostState> states = client.statesOf(
+                Stream.concat(old.stream(), plan.members().stream()).toList());
+        final List<String> retired = old.stream()
+                .filter(host -> states.containsKey(host) && states.get(host).decided() == plan.plan())
+                .toList();
+        final List<String> wiped = plan.members().stream()
+                .filter(host -> states.containsKey(host) && hasForgotten(states.get(host), plan))
+                .toList();
+        if (retired.isEmpty() || plan.members().size() - wiped.size() >= plan.majority()) {
+            return new AssemblyException(
+                    FailureKind.UNREACHABLE,
+                    "the resize is unfinished, and writes may be paused: " + cause.getMessage()
+                            + ". Start the missing hosts, and run the command again");
+        }
+        return new AssemblyException(
+                FailureKind.REFUSED,
+                "the resize cannot be finished, because a majority of the new hosts has lost its directory during the"
+                        + " pause: lost=" + String.join(",", wiped) + ". If a volume is only not mounted, mount it,"
+                        + " and run the command again. Otherwise stop all hosts, and run on " + retired.get(0)
+                        + ", which has the writes from before the pause: fencegate server restore DIR --dir DIR");
+    }
+
+    private static boolean hasForgotten(final HostState state, final HostList plan) {
+        final boolean hasStarted = state.hasCluster() && state.list().epoch() >= plan.epoch();
+        return !hasStarted && state.plan(plan.plan()).isEmpty();
     }
 
     /** The plan that has won, and what the old cluster has left. */

@@ -3,6 +3,7 @@ package io.fencegate.assembly.change;
 import io.fencegate.assembly.control.ControlClient;
 import io.fencegate.assembly.control.HostList;
 import io.fencegate.assembly.control.HostState;
+import io.fencegate.assembly.control.ProxyState;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
@@ -131,6 +132,36 @@ record Survey(Map<String, HostState> states, HostList current) {
         }
     }
 
+    /** Throws if a host's proxy cannot start, or if it is the first whose certificate clients would refuse. */
+    void requireUsableProxy(final ControlClient client, final String host) {
+        final ProxyState proxy = require(client, host).proxy();
+        if (proxy.obstacle().isPresent()) {
+            throw new AssemblyException(
+                    FailureKind.INVALID,
+                    host + " cannot start its proxy, so nothing was changed: "
+                            + proxy.obstacle().get());
+        }
+        final List<ProxyState> serving = servingProxies();
+        if (proxy.equals(ProxyState.UNNAMED) && !serving.isEmpty() && !serving.contains(ProxyState.UNNAMED)) {
+            throw new AssemblyException(
+                    FailureKind.INVALID,
+                    host + " has a proxy.tls.certificate that does not name it, so clients would refuse it, and nothing"
+                            + " was changed; add its name or address to the certificate");
+        }
+    }
+
+    /** Throws if the cluster has a proxy, and a new list of hosts would have none. */
+    void requireSomeProxy(final ControlClient client, final List<String> hosts) {
+        if (!servingProxies().isEmpty()
+                && hosts.stream().allMatch(host -> require(client, host).proxy().equals(ProxyState.NONE))) {
+            throw new AssemblyException(
+                    FailureKind.INVALID,
+                    "none of the new hosts runs a proxy, so clients would lose their locks, and nothing was changed:"
+                            + " hosts=" + String.join(",", hosts) + "; set proxy.listen on them, or first restart the"
+                            + " current hosts without it");
+        }
+    }
+
     /** Throws unless every host has a release that knows of changes, and the cluster can no longer go back. */
     void requireUpgraded() {
         final int level =
@@ -141,6 +172,13 @@ record Survey(Map<String, HostState> states, HostList current) {
                     "a cluster changes its hosts only from feature level " + FeatureLevel.HOST_CHANGES
                             + ": featureLevel=" + level + "; upgrade every host, and hold back no level");
         }
+    }
+
+    private List<ProxyState> servingProxies() {
+        return ready().stream()
+                .map(host -> states.get(host).proxy())
+                .filter(ProxyState::canServe)
+                .toList();
     }
 
     private static boolean isReady(final HostState state, final HostList list) {

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
  * @param hasFinalStates whether it has stored those for that plan
  * @param secrets fingerprints of its secret file and seal keys
  * @param plans of the resizes that it is prepared for
+ * @param proxy whether it can serve clients over TCP
  */
 public record HostState(
         HostList list,
@@ -24,7 +25,8 @@ public record HostState(
         long decided,
         boolean hasFinalStates,
         String secrets,
-        List<HostList> plans) {
+        List<HostList> plans,
+        ProxyState proxy) {
     /** How far a host has come. The names are sent. */
     public enum Status {
         /** It has neither a log nor a journal. */
@@ -62,6 +64,7 @@ public record HostState(
                 .with("decided", decided)
                 .with("hasFinalStates", hasFinalStates)
                 .with("secrets", secrets)
+                .with("proxy", proxy.text())
                 .with("plans", plans.stream().map(HostList::toString).collect(Collectors.joining("\n")));
     }
 
@@ -74,6 +77,7 @@ public record HostState(
                 message.number("decided"),
                 Boolean.parseBoolean(message.text("hasFinalStates")),
                 message.text("secrets"),
-                message.text("plans").lines().map(HostList::parse).toList());
+                message.text("plans").lines().map(HostList::parse).toList(),
+                new ProxyState(message.text("proxy")));
     }
 }

@@ -3,6 +3,7 @@ package io.fencegate.assembly.host;
 import io.fencegate.assembly.control.HostList;
 import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.control.HostState;
+import io.fencegate.assembly.control.ProxyState;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.report.AssemblyException;
@@ -24,6 +25,7 @@ import java.util.OptionalInt;
 final class Host implements AutoCloseable {
     private final HostSetup setup;
     private final Optional<Pinning> pinning;
+    private final Optional<HostProxy> proxy;
     private final Components components;
     private final HostFiles files;
     private final ResizeFiles resize;
@@ -37,9 +39,14 @@ final class Host implements AutoCloseable {
     private boolean isClosed;
 
     /** Completes a change that a crash has interrupted, and starts nothing. */
-    Host(final HostSetup setup, final Optional<Pinning> pinning, final Components components) {
+    Host(
+            final HostSetup setup,
+            final Optional<Pinning> pinning,
+            final Optional<HostProxy> proxy,
+            final Components components) {
         this.setup = setup;
         this.pinning = pinning;
+        this.proxy = proxy;
         this.components = components;
         files = new HostFiles(setup.directory());
         resize = new ResizeFiles(setup.directory());
@@ -97,7 +104,8 @@ final class Host implements AutoCloseable {
                 staged.map(HostList::plan).orElseGet(this::retiredFor),
                 staged.isPresent(),
                 setup.secrets(),
-                plans);
+                plans,
+                proxy.map(HostProxy::state).orElse(ProxyState.NONE));
     }
 
     /** Throws what keeps the host from serving. */

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 
 /**
  * What {@code fencegate server} runs: a sequencer node and a gateway member, a control port through which the cluster
@@ -31,6 +30,7 @@ import java.util.function.Function;
  */
 public final class HostServer {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final int POLLS_PER_PROXY_CHECK = 20;
 
     /** A host that has left goes on showing clients the new list, for this many seconds after the new hosts serve. */
     private static final int LINGER_SECONDS = 3;
@@ -56,15 +56,16 @@ public final class HostServer {
     /**
      * Starts the host, and waits until it is ready. That includes waiting to be added to the cluster.
      *
-     * @param proxy starts a proxy in front of the given servers, and returns its address
+     * @param proxy is checked during that wait, so that a resize can refuse this host, and started after it
      * @return the client settings that reach the cluster
      */
-    public ServerEndpoints start(final Optional<Function<ServerEndpoints, String>> proxy) {
+    public ServerEndpoints start(final Optional<HostProxy> proxy) {
         // 1. Lock the data directory, validate the cores, and find this host's place.
         components.add(DataDirectory.lock(setup.directory(), "server"));
         final Optional<Pinning> pinning = Pinning.ofMember(setup.configuration(), setup.node());
-        host = components.add(new Host(setup, pinning, components));
+        host = components.add(new Host(setup, pinning, proxy, components));
         requireMember();
+        proxy.ifPresent(HostProxy::check);
 
         // 2. Start the servers, once the other hosts do not show that this one must wait.
         if (setup.canChange()) {
@@ -72,18 +73,14 @@ public final class HostServer {
         } else {
             host.run();
         }
-        while (host.nodes().filter(HostNodes::isStarted).isEmpty()) {
-            requireMember();
-            components.checkDuringStartUp();
-            LockSupport.parkNanos(POLL_NS);
-        }
+        awaitServers(proxy);
         components.addTask(this::stopIfRemoved);
         new HostFiles(setup.directory()).onStarted(host.slot());
 
         // 3. Start the proxy, and place the threads.
         final ServerEndpoints endpoints =
                 HostEndpoints.overUdp(setup.configurationOf(host.slot().list()));
-        final Optional<String> listen = proxy.map(launcher -> launcher.apply(endpoints));
+        final Optional<String> listen = proxy.map(own -> own.launch(endpoints));
         pinning.map(Pinning::apply).ifPresent(setup.listener()::onNotice);
         listen.ifPresent(address -> endpoints.with(Settings.PROXY_LISTEN, address));
         return endpoints;
@@ -115,6 +112,17 @@ public final class HostServer {
                     .ifPresent(plan -> fields.put("nextHosts", plan.membersText()));
         }
         return fields;
+    }
+
+    private void awaitServers(final Optional<HostProxy> proxy) {
+        for (long poll = 1; host.nodes().filter(HostNodes::isStarted).isEmpty(); poll++) {
+            requireMember();
+            components.checkDuringStartUp();
+            if (poll % POLLS_PER_PROXY_CHECK == 0) {
+                proxy.ifPresent(HostProxy::check);
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
     }
 
     private void followChanges() {

@@ -60,7 +60,11 @@ final class Preflight {
                 .orElse(HostPort.parse("member", plan.address(), 0).host());
         final List<DatagramSocket> sockets = new ArrayList<>();
         try {
+            final MemberAddress member = HostAddressBook.member(ClusterSettings.gatewayOf(plan.address()));
             bind(bindHost, HostAddressBook.node(plan.address()).ingressPort()).close();
+            bind(bindHost, member.ingressPort()).close();
+            bind(bindHost, member.ingressPort() + 1).close();
+            TcpPort.requireFree(new InetSocketAddress(bindHost, member.archivePort()));
             raftPortsOf(plan.address()).forEach(port -> sockets.add(bind(bindHost, port)));
             ListFollower.othersOf(plan).forEach(other -> requireReached(plan, other, sockets));
         } finally {

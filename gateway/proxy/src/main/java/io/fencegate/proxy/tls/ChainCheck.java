@@ -1,5 +1,7 @@
 package io.fencegate.proxy.tls;
 
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -40,12 +42,27 @@ final class ChainCheck {
             }
             final Set<String> names = names(next.get(0));
             return names(current.get(0)).stream()
-                    .filter(name -> !names.contains(name) && !names.contains(name.replaceFirst("^[^.]+", "*")))
+                    .filter(name -> !covers(names, name))
                     .findFirst()
                     .map(name -> "lacks the host name " + name);
         } catch (final CertificateParsingException invalid) {
             return Optional.of("has an invalid extension");
         }
+    }
+
+    /** Returns whether a certificate is for a host name or an IP address, which may be in brackets. */
+    static boolean isFor(final X509Certificate certificate, final String host) {
+        final InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);
+        try {
+            return covers(
+                    names(certificate), address == null ? host.toLowerCase(Locale.ROOT) : address.getHostAddress());
+        } catch (final CertificateParsingException invalid) {
+            return false;
+        }
+    }
+
+    private static boolean covers(final Set<String> names, final String name) {
+        return names.contains(name) || names.contains(name.replaceFirst("^[^.]+", "*"));
     }
 
     private static List<String> flaws(final List<X509Certificate> chain, final Instant now)

@@ -50,6 +50,10 @@ final class TlsMaterial {
         return chain().get(0).getNotAfter().toInstant();
     }
 
+    boolean isFor(final String host) {
+        return ChainCheck.isFor(chain().get(0), host);
+    }
+
     /** Throws if clients that accept the current certificate would reject this one. */
     void checkReplaces(final TlsMaterial current) {
         ChainCheck.regression(current.chain(), chain(), Instant.now()).ifPresent(reason -> {

@@ -5,6 +5,7 @@ import io.fencegate.proxy.metrics.ProxyCounters;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -49,8 +50,13 @@ public final class TlsServer implements AutoCloseable {
     /** Throws as the constructor would. Pipes are left to the constructor, because they can be read only once. */
     public static void check(final TlsFiles files) {
         if (!files.hasPipe()) {
-            new TlsMaterial(files).newContext();
+            ReferenceCountUtil.release(new TlsMaterial(files).newContext());
         }
+    }
+
+    /** Returns whether the certificate names a host, as one in a pipe is assumed to. Throws as {@link #check} does. */
+    public static boolean isFor(final TlsFiles files, final String host) {
+        return files.hasPipe() || new TlsMaterial(files).isFor(host);
     }
 
     /** Adds the handlers to a new socket. The caller limits the time of the handshake. */
