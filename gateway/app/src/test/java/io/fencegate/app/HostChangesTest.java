@@ -225,6 +225,39 @@ class HostChangesTest {
         }
     }
 
+    @Test
+    @Tag("full")
+    void theOldHostIsRestoredIfTheOnlyNewOneIsWipedDuringThePause() throws Exception {
+        final Spawned wiped = start(1, 1);
+        final Spawned old = createClusterOfOne();
+        call(
+                0,
+                "one\n",
+                "write orders --ticket " + call(0, "", "acquire orders").out().strip());
+        wiped.awaitErr("run fencegate server create");
+        final ControlClient client = controlClient();
+        final Message plan = Message.EMPTY.with(client.stateOf(list(0)).list().resized(1, List.of(list(1))));
+        client.call(list(0), Request.PREPARE, plan.with("slot", -1));
+        client.call(list(1), Request.PREPARE, plan.with("slot", 0).with("isNew", true));
+        wiped.kill();
+        wiped.awaitExit();
+        FileTree.delete(dataOf(1));
+        client.call(list(0), Request.RETIRE_SEQUENCER, plan);
+        final Spawned empty = start(1, 1);
+        empty.awaitErr("run fencegate server create");
+
+        expect(1, "run on " + list(0), "server resize " + list(1) + " --members " + list(0));
+        final InProcess backup = InProcess.run("backup", dataOf(0).toString(), directory + "/backups");
+        assertEquals(3, backup.exitCode(), backup::toString);
+        assertTrue(backup.err().contains("in the pause of a resize"), backup::toString);
+
+        empty.close();
+        old.close();
+        expect(0, "RESTORED", "server restore " + dataOf(0) + " --members " + list(0) + " --dir " + dataOf(0));
+        awaitReady(start(0, 0));
+        assertEquals("one\n", call(0, "", "read orders --all").out());
+    }
+
     private Spawned createClusterOfOne() throws IOException {
         expect(0, "REQUESTED", "server create --members " + list(0) + " --dir " + dataOf(0));
         final Spawned host = start(0, 0);
