@@ -30,7 +30,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  *
  * <p>Aeron still trusts its network: a forged sequence of valid but overlapping frames can mislead it.
  *
- * <p>After 1.52, Aeron checks frame lengths itself (commits 14d4080aab, ba0aa08860 and e9652c4dfb).
+ * <p>After 1.52, Aeron checks the lengths and offsets of frames itself (commits 14d4080aab, ba0aa08860 and e9652c4dfb).
  *
  * <p>Runs on the driver's receiver thread.
  */
@@ -120,7 +120,7 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
     }
 
     /**
-     * Validates a datagram's frames, which must fill it. Only the header of a padding frame is sent, as the last frame.
+     * Validates a datagram's frames, which must fill it and follow each other in their term. Only the header of a padding frame is sent, as the last frame.
      * A heartbeat is a header with a frame length of 0.
      *
      * @return the offset at which the frames end, which exceeds the datagram's length if there is padding; or
@@ -130,13 +130,17 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
         if (length < DataHeaderFlyweight.HEADER_LENGTH) {
             return INVALID;
         }
+        final int start = termOffset(buffer, 0);
+        if (start < 0 || !BitUtil.isAligned(start, FrameDescriptor.FRAME_ALIGNMENT)) {
+            return INVALID;
+        }
         if (length == DataHeaderFlyweight.HEADER_LENGTH && frameLength(buffer, 0) == 0) {
             return length;
         }
         int offset = 0;
         while (offset < length) {
             final int left = length - offset;
-            if (left < DataHeaderFlyweight.HEADER_LENGTH) {
+            if (left < DataHeaderFlyweight.HEADER_LENGTH || termOffset(buffer, offset) != start + offset) {
                 return INVALID;
             }
             final int frameLength = frameLength(buffer, offset);
@@ -169,6 +173,10 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
                         offset + DataHeaderFlyweight.HEADER_LENGTH,
                         frameLength - DataHeaderFlyweight.HEADER_LENGTH,
                         buffer.getByte(offset + HeaderFlyweight.FLAGS_FIELD_OFFSET));
+    }
+
+    private static int termOffset(final UnsafeBuffer buffer, final int offset) {
+        return buffer.getInt(offset + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
     private static int frameLength(final UnsafeBuffer buffer, final int offset) {

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.agrona.collections.MutableInteger;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -122,6 +123,32 @@ class ValidatingReceiveEndpointTest {
         }
         Await.until(() -> say(100));
         Await.until(() -> hear() == 1);
+    }
+
+    @ParameterizedTest(name = "two frames at the offsets {0} and {1}")
+    @CsvSource({"-32, 0", "8, 40", "0, 0", "0, 64"})
+    void aFrameWithAFalseOffsetIsDropped(final int first, final int second) throws IOException {
+        try (DatagramSocket stranger = new DatagramSocket()) {
+            tell(stranger, setup(1 << 16));
+            Await.until(() -> heard.imageBySessionId(SESSION_ID) != null);
+
+            tell(stranger, emptyFramesAt(first, second));
+            Await.until(() -> count(SystemCounterDescriptor.INVALID_PACKETS) == 1);
+
+            tell(stranger, emptyFramesAt(0, 32));
+            Await.until(() -> {
+                hear();
+                return heard.imageBySessionId(SESSION_ID).position() == 64;
+            });
+        }
+    }
+
+    private static byte[] emptyFramesAt(final int first, final int second) {
+        final int length = DataHeaderFlyweight.HEADER_LENGTH;
+        return ByteBuffer.allocate(2 * length)
+                .put(padding(first, length))
+                .put(padding(second, length))
+                .array();
     }
 
     private void tell(final DatagramSocket stranger, final byte[] frame) throws IOException {
