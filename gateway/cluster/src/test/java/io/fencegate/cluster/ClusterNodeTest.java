@@ -15,6 +15,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.status.PublisherLimit;
 import io.aeron.driver.status.StreamCounter;
+import io.aeron.status.HeartbeatTimestamp;
 import io.fencegate.cluster.NodeListener.Reason;
 import io.fencegate.cluster.config.ClusterRole;
 import io.fencegate.cluster.config.ClusterTimings;
@@ -43,6 +44,7 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.collections.MutableBoolean;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -236,16 +238,25 @@ class ClusterNodeTest {
         assertSame(thrown, stop.cause());
     }
 
-    /** Closing the client has the effect of its timeout, after which Aeron alone would wait for 15 s. */
+    /** Aeron pull request 2205: the client would wait for the service for 15 s. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aServiceThatLosesItsAeronClientStopsTheNodeWithoutADeadlock(final boolean sharesThread) {
+    void aServiceWhoseClientTimesOutStopsTheNodeWithoutADeadlock(final boolean sharesThread) {
         mayShareThread = sharesThread;
         members = members.subList(0, 1);
         launchAll();
+        final CompletableFuture<Void> paused = new CompletableFuture<>();
+        services[0].onBackgroundWork = () -> {
+            paused.complete(null);
+            mayStart.join();
+        };
+        Await.until(paused::isDone);
+        timeOut(services[0].aeron());
+        Await.until(ClusterNodeTest::isAClientWaitingForItsService);
 
-        assertTimeout(Duration.ofSeconds(10), () -> services[0].aeron().close());
+        mayStart.complete(null);
 
+        assertTimeout(Duration.ofSeconds(10), () -> Await.until(() -> !isAClientWaitingForItsService()));
         assertEquals(Reason.COMPONENT_LOST, awaitStop(0).reason());
     }
 
@@ -332,6 +343,25 @@ class ClusterNodeTest {
                 .filter(thread -> thread.getKey().getName().equals("gw-" + id + "-consensus"))
                 .flatMap(thread -> Arrays.stream(thread.getValue()))
                 .anyMatch(frame -> frame.getMethodName().equals("awaitServicesReady"));
+    }
+
+    private static boolean isAClientWaitingForItsService() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Arrays::stream)
+                .anyMatch(frame -> frame.getClassName().endsWith(".ClusteredServiceAgent")
+                        && frame.getMethodName().equals("abort"));
+    }
+
+    /** Erases a client's heartbeats until its media driver gives up on it. */
+    private static void timeOut(final Aeron client) {
+        final CountersReader counters = client.countersReader();
+        final int id = HeartbeatTimestamp.findCounterIdByRegistrationId(
+                counters, HeartbeatTimestamp.HEARTBEAT_TYPE_ID, client.clientId());
+        final AtomicCounter heartbeat = new AtomicCounter(counters.valuesBuffer(), id);
+        Await.until(() -> {
+            heartbeat.set(0);
+            return client.isClosed();
+        });
     }
 
     /** Ends a node's replays as its archive does after a timeout, and waits until nothing can join them. */

@@ -10,6 +10,7 @@ import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.StaticWindowCongestionControl;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.HeaderFlyweight;
@@ -20,11 +21,14 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +97,29 @@ class DriverFaultsTest {
             follower.send(status(log, log.position(), TERM_LENGTH / 2));
             Await.until(() -> log.offer(message) > 0);
         }
+    }
+
+    /** Aeron's commit 14724f5474. By then, the memory of the endpoint's status may be that of another counter. */
+    @Test
+    void aLateNameLookupLeavesAClosedEndpointAlone() {
+        final CompletableFuture<SendChannelEndpoint> created = new CompletableFuture<>();
+        final CompletableFuture<AtomicCounter> status = new CompletableFuture<>();
+        context.sendChannelEndpointSupplier((channel, counter, concluded) -> {
+            status.complete(counter);
+            created.complete(new MemberSendEndpoint(channel, counter, concluded));
+            return created.join();
+        });
+        launch();
+        final String endpoint = "127.0.0.1:" + TestPorts.free();
+        aeron.addExclusivePublication(CHANNEL + "|linger=0|endpoint=" + endpoint, STREAM_ID)
+                .close();
+        Await.until(status.join()::isClosed);
+        status.join().set(Long.MAX_VALUE);
+
+        created.join()
+                .resolutionChange(endpoint, new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.free()));
+
+        assertEquals(Long.MAX_VALUE, status.join().get());
     }
 
     private void launch() {
