@@ -7,11 +7,14 @@ import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
 import io.fencegate.core.registry.CheckIn;
+import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.JournalRegistry;
 import io.fencegate.core.registry.Progress;
 import io.fencegate.sequencer.counters.RollbackEvidence;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -27,6 +30,7 @@ final class RollbackDetector {
     private static final int GAPS_MAX = 64;
 
     private final Deque<Gap> gaps = new ArrayDeque<>();
+    private final Map<JournalEntry, Long> firstReported = new HashMap<>();
     private final TokenSequence tokens;
     private final JournalRegistry registry;
     private final Sealer sealer;
@@ -82,25 +86,30 @@ final class RollbackDetector {
 
     /** Examines a check-in before it is applied. */
     void onCheckIn(final CheckIn request, final long mac) {
-        if (request.kind() != CheckIn.Kind.REPORT || !registry.entries().contains(request.journal())) {
+        if (request.kind() != CheckIn.Kind.REPORT
+                || !registry.entries().contains(request.journal())
+                || !sealer.hasKey()
+                || !CheckInMac.verifies(sealer, mac, request)) {
             return;
         }
         final Progress known = registry.progressOf(request.journal());
         final long stamps = known.reports().get(request.member()).stamp().count();
-        final boolean lacksReports = stamps > 0 && request.next().count() > stamps + 1;
-        // A first report may name a token floor, and a single gateway's may name its token ceiling.
-        final boolean hasUnknownFence = request.journal().isReplicated()
-                && known.hasReports()
-                && request.tokenHighest() > known.tokenHighest()
-                && wasNeverIssued(request.tokenHighest());
-        if ((lacksReports || hasUnknownFence) && sealer.hasKey() && CheckInMac.verifies(sealer, mac, request)) {
-            report(
-                    lacksReports
-                            ? "a gateway has made check-ins that this sequencer has forgotten: partition="
-                                    + request.journal().partition()
-                            : "a gateway has opened a sealed ticket that this sequencer has not issued: token="
-                                    + request.tokenHighest());
+        if (stamps > 0 && request.next().count() > stamps + 1) {
+            report("a gateway has made check-ins that this sequencer has forgotten: partition="
+                    + request.journal().partition());
+        } else if (hasNewFence(request, known) && wasNeverIssued(request.tokenHighest())) {
+            report("a gateway has opened a sealed ticket that this sequencer has not issued: token="
+                    + request.tokenHighest());
         }
+    }
+
+    /**
+     * A report may also name a token floor, which need not be a token. That of members is fixed, so it is already in
+     * their first report. A single gateway's rises with its token ceiling.
+     */
+    private boolean hasNewFence(final CheckIn request, final Progress known) {
+        final long first = firstReported.computeIfAbsent(request.journal(), journal -> request.tokenHighest());
+        return request.journal().isReplicated() && request.tokenHighest() > Math.max(first, known.tokenHighest());
     }
 
     private boolean wasNeverIssued(final long token) {

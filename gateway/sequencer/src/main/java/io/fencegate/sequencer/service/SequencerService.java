@@ -476,7 +476,17 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     }
 
     private boolean isRebuilding() {
-        return !bootstrap.isBootstrapped() || bootstrap.isRestoring() || table.withheldMs(clock.logTimeMs()) > 0;
+        return !bootstrap.isBootstrapped()
+                || bootstrap.isRestoring()
+                || table.withheldMs(clock.logTimeMs()) > 0
+                || mayBeBelowLostSequencer();
+    }
+
+    /** A log that began with a grant delay has the tokens of a new one, until a gateway or the operator raises them. */
+    private boolean mayBeBelowLostSequencer() {
+        return table.withheldMs(0) > 0
+                && tokens.termOffset() == 0
+                && journals.registry().entries().isEmpty();
     }
 
     private boolean isConnected(final long clientId) {

@@ -13,24 +13,28 @@ import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
 import io.fencegate.core.registry.CheckIn;
+import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.JournalRegistry;
+import io.fencegate.core.registry.RegistryAction;
 import io.fencegate.core.registry.Stamp;
 import io.fencegate.sequencer.counters.RollbackEvidence;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RollbackDetectorTest {
     private static final UnsafeBuffer NAME = new UnsafeBuffer("orders".getBytes(StandardCharsets.US_ASCII));
+    private static final SealKey KEY = SealKey.parse("1".repeat(SealKey.DIGITS));
     private static final long CLIENT = 7;
     private static final JournalEntry MEMBERS = new JournalEntry(new Partition(0, 1), 1, 0, 3, "a,b,c");
     private static final JournalEntry SINGLE = new JournalEntry(new Partition(0, 1), 1, 0, 0, "a");
 
-    private final Sealer sealer = Sealer.of(SealKey.parse("1".repeat(SealKey.DIGITS)));
+    private final Sealer sealer = Sealer.of(KEY);
     private final Sealer stranger = Sealer.of(SealKey.parse("2".repeat(SealKey.DIGITS)));
     private final TokenSequence tokens = new TokenSequence();
     private final JournalRegistry registry = new JournalRegistry();
@@ -103,9 +107,51 @@ class RollbackDetectorTest {
     void aMembersNewFenceIsProofIfItWasNeverIssued() {
         assertFalse(isProof(sealer, checkIn(MEMBERS, 1, Token.of(5, 1))));
         report(MEMBERS, 1, 0);
+        assertFalse(isProof(sealer, checkIn(MEMBERS, 1, 0)));
 
         assertFalse(isProof(sealer, checkIn(MEMBERS, 2, Token.of(0, 2))));
         assertTrue(isProof(sealer, checkIn(MEMBERS, 2, Token.of(0, 3))));
+    }
+
+    @Test
+    void aTokenCeilingThatMembersHaveImportedProvesNothing() {
+        report(SINGLE, 1, Token.of(0, 2));
+        registry.change(new JournalChange(RegistryAction.ADOPT, MEMBERS), true);
+
+        assertFalse(isProof(sealer, checkIn(MEMBERS, 2, Token.of(0, 1000))));
+        assertFalse(isProof(sealer, checkIn(MEMBERS, 2, Token.of(0, 1000))));
+    }
+
+    @Test
+    void theFloorOfASplitsChildProvesNothing() {
+        elect(1);
+        final long floor = tokens.next();
+        report(new JournalEntry(Partition.WHOLE, 1, floor, 3, "a,b,c"), 1, floor - 1);
+        final JournalEntry child = new JournalEntry(new Partition(0, 2), 1, floor, 3, "a,b,c");
+        registry.change(new JournalChange(RegistryAction.ADOPT, child), true);
+
+        assertFalse(isProof(sealer, checkIn(child, 2, floor - 1)));
+    }
+
+    @Test
+    void anEarlierTicketProvesNothingUntilARebuiltSequencerHasRaisedItsTokens() {
+        final ServiceFixture node = new ServiceFixture(SealKey.Source.of(KEY)).start();
+        node.counters.onGrantDelayWanted(1000);
+        node.term(0, 1000);
+        node.open(1, 5000);
+        node.term(1, 5000);
+
+        present(node, 1, Token.of(5, 1));
+        node.setFloor(1, 5000, 2, Token.of(5, 1));
+        present(node, 3, Token.of(0, 9));
+        assertEquals(Optional.empty(), node.counters.rollbackEvidence());
+
+        present(node, 4, Token.of(70_000, 1));
+        assertTrue(node.counters.rollbackEvidence().isPresent());
+    }
+
+    private void present(final ServiceFixture node, final long requestId, final long token) {
+        node.raiseFloor(1, 5000, requestId, token, CLIENT, sealer.seal(token, CLIENT, NAME, 0, NAME.capacity()));
     }
 
     @Test
