@@ -2,6 +2,7 @@ package io.fencegate.assembly.role;
 
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
+import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.FailureText;
@@ -57,10 +58,13 @@ public final class NodeGuard {
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** A minute, because tasks run about once a second. */
+    private static final int RUNS_PER_RENEWAL = 60;
+
     private final long startedMs = System.currentTimeMillis();
     private final List<Path> nodes;
     private final String remedy;
-    private long checks;
+    private long runs;
 
     /**
      * Guards the nodes that one process runs.
@@ -135,13 +139,25 @@ public final class NodeGuard {
 
     /** Makes the directories originals, and every earlier state of them a copy: now, once a minute, and at the end. */
     public void keepOriginal(final Components components) {
-        for (final Path node : nodes) {
-            if (Files.isDirectory(node)) {
-                final WriterOrigin origin = originOf(node);
-                origin.renew();
-                components.<AutoCloseable>add(origin::renew);
-                components.addTask(() -> origin.renewPeriodically(System.nanoTime(), ++checks));
+        nodes.stream().filter(Files::isDirectory).forEach(node -> originOf(node).renew());
+        components.<AutoCloseable>add(() -> renewOriginals(components.listener()));
+        components.addTask(() -> {
+            if (++runs % RUNS_PER_RENEWAL == 0) {
+                renewOriginals(components.listener());
             }
+        });
+    }
+
+    /** A copy that has taken the place of a running node's directory stays a copy. */
+    private void renewOriginals(final AssemblyListener listener) {
+        try {
+            final List<Path> copies = copies();
+            nodes.stream()
+                    .filter(node -> Files.isDirectory(node) && !copies.contains(node))
+                    .forEach(node -> originOf(node).renew());
+        } catch (final UncheckedIOException unusable) {
+            listener.onBackgroundEvent(Event.warning(
+                    "a copy of this directory may pass for the original: " + FailureText.describe(unusable)));
         }
     }
 
@@ -183,7 +199,8 @@ public final class NodeGuard {
         return new AssemblyException(
                 FailureKind.INVALID,
                 "this directory was rolled back, or created in the place of a lost one: " + proof
-                        + ". If no earlier holder or write matters, as in a test, run: rm " + textOf(proofs()));
+                        + ". If the proof is a ticket of another deployment with this seal key, or no earlier holder or"
+                        + " write matters, run: rm " + textOf(proofs()));
     }
 
     private List<Path> proofs() {
