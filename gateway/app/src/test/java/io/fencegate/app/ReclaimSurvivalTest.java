@@ -96,7 +96,11 @@ class ReclaimSurvivalTest {
         start(settings);
         Await.until(() -> client.poll() == 0 && idle.opened() != openedFirst, () -> "the idle writer did not reopen");
         pin.poll();
-        assertEquals("value\n", read("a", "--all").out(), "the history outlives the fence");
+        final String changes = InProcess.run("read", "a", "--from=1", "--json", "--dir", directory.toString())
+                .out();
+        assertTrue(changes.contains("\"payload\":\"value\""), "the history outlives the fence: " + changes);
+        final InProcess deleted = read("a", "--all");
+        assertEquals(List.of(1, ""), List.of(deleted.exitCode(), deleted.out()), deleted.err());
         assertTrue(read("never written", "--all").err().contains("UNKNOWN_RESOURCE"));
         for (int order = 0; order < 5; order++) {
             writeAndDelete("order-" + order);
