@@ -89,6 +89,7 @@ class KilledHostsTest {
                     case SMALL_RECORDS -> writes.start(random, 1, 200, random.nextInt(1, 300));
                     case STARTING -> TimeUnit.MILLISECONDS.sleep(random.nextLong(startMs / 4, startMs));
                     case IDLE -> TimeUnit.MILLISECONDS.sleep(random.nextInt(1000));
+                    default -> throw new IllegalStateException("activity=" + activity);
                 }
                 killAll();
                 writes.stop();

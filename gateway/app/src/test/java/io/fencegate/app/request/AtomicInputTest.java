@@ -24,7 +24,8 @@ class AtomicInputTest {
     @Test
     void lineEndsDoNotCountTowardsTheLimit() throws IOException {
         final byte[] full = ("x".repeat(64 << 10) + "\r\n").repeat(16).getBytes(StandardCharsets.US_ASCII);
-        assertEquals(16, input.readLines(linesOf(new ByteArrayInputStream(full))).size());
+        assertEquals(
+                16, input.readLines(linesOf(new ByteArrayInputStream(full))).size());
     }
 
     @ParameterizedTest(name = "lines of {0} bytes: {1}")

@@ -351,7 +351,8 @@ public final class Settings {
             "0s",
             Readers.durationMs(0, LeaseSettings.GRANT_DELAY_MAX_MS),
             "How long a sequencer that starts without a log withholds grants; up to 48h. For a rebuild, set it above the"
-                    + " longest TTL in use. The longest delay of any node applies, and an existing cluster ignores it.");
+                    + " longest TTL in use. The longest delay of any node applies, and an existing cluster ignores it."
+                    + " fencegate sequencer grant-delay changes a delay that is running.");
 
     public static final Setting<Optional<Integer>> SEQUENCER_FEATURE_LEVEL = new Setting<>(
             "sequencer.feature.level",

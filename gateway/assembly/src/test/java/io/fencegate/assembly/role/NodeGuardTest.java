@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** When a sequencer node's directory may start. */
 class NodeGuardTest {
     private final Components components = new Components(() -> false, new RecordingListener());
 

@@ -27,6 +27,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** Which tickets and check-ins prove that the sequencer has lost state. */
 class RollbackDetectorTest {
     private static final UnsafeBuffer NAME = new UnsafeBuffer("orders".getBytes(StandardCharsets.US_ASCII));
     private static final SealKey KEY = SealKey.parse("1".repeat(SealKey.DIGITS));
