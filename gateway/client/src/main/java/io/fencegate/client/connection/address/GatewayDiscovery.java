@@ -47,7 +47,8 @@ public final class GatewayDiscovery {
                     "Cannot discover the gateways: unreachable=sequencer endpoints=" + sequencer + " ("
                             + problems.stream().map(CompletableFuture::join).collect(Collectors.joining("; "))
                             + "). Check that the nodes are running and that their TCP ports are open, or add"
-                            + " gateway=HOSTS to the connection string. For a proxy, use fencegate+tls://.",
+                            + " gateway=HOSTS to the connection string, or gateway=none if the deployment has none."
+                            + " For a proxy, use fencegate+tls://.",
                     null);
         }
         return first.join();
@@ -55,14 +56,14 @@ public final class GatewayDiscovery {
 
     /**
      * A node may not know a gateway's address, but every gateway registers its journal. Only a ready node has
-     * replayed the registry.
+     * replayed the registry, and one of release 0.5.0 does not report it.
      */
     private static boolean hasNoGateway(final StatusReport report) {
         return report.gateway().isEmpty()
                 && report.servers().stream()
                         .anyMatch(server -> "sequencer".equals(server.get("role"))
                                 && "READY".equals(server.get("state"))
-                                && "0".equals(server.getOrDefault("journals", "0")));
+                                && "0".equals(server.get("journals")));
     }
 
     /** Returns the nodes of a list {@code 0=host:port,1=host:port}, in which the numbers may be missing. */

@@ -71,6 +71,14 @@ class GatewayDiscoveryTest {
         assertThrows(NotReachableException.class, () -> GatewayDiscovery.find(alone, timeout, true));
     }
 
+    @Test
+    void aNodeThatDoesNotCountItsJournalsShowsNothing() throws IOException {
+        final Map<String, String> released = Map.of("role", "sequencer", "state", "READY");
+        final String nodes =
+                serving(new StatusReport(Map.of("gateway", ""), List.of(released)).format()) + "," + node("READY", 1);
+        assertThrows(NotReachableException.class, () -> GatewayDiscovery.find(nodes, Duration.ofHours(1), false));
+    }
+
     /** Returns the address of a node that knows no gateway. */
     private String node(final String state, final int journals) throws IOException {
         final Map<String, String> fields =
