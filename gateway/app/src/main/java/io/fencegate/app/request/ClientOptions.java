@@ -265,13 +265,22 @@ public final class ClientOptions {
             final Path directory = directory(terminal);
             built.setServers(settings, url.isLocal() ? directory : null, discoversGateways(settings));
         }
-        if (login(settings).isEmpty()) {
-            built.setCredentials(settings.get(Settings.CLIENT_CREDENTIALS_FILE));
+        final Optional<Path> file = settings.get(Settings.CLIENT_CREDENTIALS_FILE);
+        if (login(settings).isEmpty() && file.filter(ClientOptions::isPipe).isEmpty()) {
+            built.setCredentials(file);
         }
         if (settings.get(Settings.CLIENT_SIGNATURE_REQUIRED)) {
-            built.requireSignature();
+            built.setSignature("required");
+        } else if (discoversGateways(settings)
+                && !ClusterSettings.isUnset(settings, Settings.CLIENT_SIGNATURE_REQUIRED)) {
+            built.setSignature("optional");
         }
         return Optional.of(built.build());
+    }
+
+    /** This process reads a pipe to its end, which leaves nothing for another. */
+    private static boolean isPipe(final Path file) {
+        return Files.exists(file) && !Files.isRegularFile(file);
     }
 
     /** Returns the TTL in the connection string. */

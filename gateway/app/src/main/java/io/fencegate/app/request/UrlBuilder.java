@@ -82,8 +82,8 @@ final class UrlBuilder {
         file.ifPresent(path -> put("credentials", path));
     }
 
-    void requireSignature() {
-        put("signature", "required");
+    void setSignature(final String value) {
+        put("signature", value);
     }
 
     String build() {

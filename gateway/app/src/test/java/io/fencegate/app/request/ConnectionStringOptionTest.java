@@ -144,6 +144,10 @@ class ConnectionStringOptionTest {
                 "fencegate://a | --sequencer=0=b:1,1=c:2 | fencegate://b:1,c:2",
                 WITH_LOGIN + "?gateway=none | --sequencer=0=b:1 | fencegate://app:a-secret-of-the-app@b:1?gateway=none",
                 "fencegate+tcp://app:a-secret-of-the-app@p | --credentials=/a&b | fencegate+tcp://p?credentials=/a%26b",
+                "fencegate+tcp://app:a-secret-of-the-app@p | --credentials=/dev/null"
+                        + " | fencegate+tcp://app:a-secret-of-the-app@p",
+                WITH_LOGIN + " | --sequencer=0=b:1 --set=client.signature.required=false"
+                        + " | fencegate://app:a-secret-of-the-app@b:1?signature=optional",
                 "fencegate+tls://p?ca=c&ttl=5s | --set=cluster.members=x " + SECRET
                         + " | fencegate://x:13110?ttl=5s&gateway=x:13140/13141&credentials=/cluster.secret"
             })
