@@ -78,6 +78,7 @@ import org.agrona.concurrent.Agent;
  */
 public final class FencegateClient implements AutoCloseable {
     private final ReturnedOffsets returnedOffsets = new ReturnedOffsets();
+    private final EarlyReads earlyReads = new EarlyReads();
     private final ClientThread thread = new ClientThread();
     private final ClientConfig config;
     private final AeronLink link;
@@ -248,7 +249,9 @@ public final class FencegateClient implements AutoCloseable {
      *     made after a timeout expires, unless this client acquires it again
      */
     public Lease acquire(final String resource, final Duration ttl, final Duration wait) {
-        return leases().acquire(resource, ttl.toMillis(), wait.toMillis());
+        final Lease lease = leases().acquire(resource, ttl.toMillis(), wait.toMillis());
+        earlyReads.onAcquire(resource, () -> true);
+        return lease;
     }
 
     /**
@@ -272,6 +275,7 @@ public final class FencegateClient implements AutoCloseable {
      */
     public void release(final Grant grant) {
         leases().release(grant);
+        earlyReads.forget(grant.resource());
     }
 
     /**
@@ -284,7 +288,9 @@ public final class FencegateClient implements AutoCloseable {
      * @throws IllegalStateException if 256 acquires are pending
      */
     public PendingLease offerAcquire(final String resource, final Duration ttl, final Duration wait) {
-        return leases().offerAcquire(resource, ttl.toMillis(), wait.toMillis());
+        final PendingLease pending = leases().offerAcquire(resource, ttl.toMillis(), wait.toMillis());
+        earlyReads.onAcquire(resource, pending::isDone);
+        return pending;
     }
 
     /**
@@ -295,7 +301,9 @@ public final class FencegateClient implements AutoCloseable {
      * @throws IllegalStateException if 256 releases are pending
      */
     public PendingRelease offerRelease(final Grant grant) {
-        return leases().offerRelease(grant);
+        final PendingRelease pending = leases().offerRelease(grant);
+        earlyReads.forget(grant.resource());
+        return pending;
     }
 
     /**
@@ -416,8 +424,48 @@ public final class FencegateClient implements AutoCloseable {
      * @throws io.fencegate.client.error.StaleTokenException if a newer grant has been opened
      * @throws io.fencegate.client.error.RefusedException if the gateway refuses for another reason
      * @throws io.fencegate.client.error.NotReachableException if the gateway does not respond in time
+     * @throws IllegalStateException if this client has read the last record since its acquire, and an earlier holder
+     *     has changed it since then. That holder is now fenced, so open and read again
      */
     public FencedWriter open(final Grant grant) {
+        final FencedWriter writer = raiseFence(grant);
+        try {
+            checkEarlyRead(grant);
+            return writer;
+        } catch (final RuntimeException | Error failure) {
+            writer.close();
+            throw failure;
+        }
+    }
+
+    private void checkEarlyRead(final Grant grant) {
+        final Long positionRead = earlyReads.positionRead(grant.resource());
+        final boolean isOutdated = positionRead != null && hasEarlierHolderWritten(grant, positionRead);
+        earlyReads.forget(grant.resource());
+        if (isOutdated) {
+            throw new IllegalStateException("An earlier holder has changed the record that was read before the open:"
+                    + " resource=" + grant.resource() + ". Open the grant first, and then read.");
+        }
+    }
+
+    private boolean hasEarlierHolderWritten(final Grant grant, final long positionRead) {
+        try {
+            final LastRecord last = read(grant.resource());
+            return last.position() != positionRead && last.token() < grant.token();
+        } catch (final RefusedException refused) {
+            if (!meansNoRecord(refused)) {
+                throw refused;
+            }
+            return positionRead != EarlyReads.NO_RECORD;
+        }
+    }
+
+    private static boolean meansNoRecord(final RefusedException refused) {
+        final Verdict verdict = refused.verdict();
+        return verdict == Verdict.NO_RECORD || verdict == Verdict.UNKNOWN_RESOURCE || verdict == Verdict.TRIMMED;
+    }
+
+    private FencedWriter raiseFence(final Grant grant) {
         thread.enterAlone();
         try {
             return new FencedWriter(gatewayLink(grant.resource()), grant, config, this::logCalls).awaitOpen();
@@ -444,10 +492,17 @@ public final class FencegateClient implements AutoCloseable {
      *
      * @param grant the lease's grant, which may come from another process
      * @return a writer that accepts offers once its state is OPEN
+     * @throws IllegalStateException if this client has read the last record since its acquire, which only {@link #open}
+     *     can check
      */
     public FencedWriter openAsync(final Grant grant) {
         final boolean isOutermost = thread.enter();
         try {
+            if (earlyReads.positionRead(grant.resource()) != null) {
+                throw new IllegalStateException("The resource was read while an earlier holder could still write:"
+                        + " resource=" + grant.resource() + ". Read after the open, or call open().");
+            }
+            earlyReads.forget(grant.resource());
             return new FencedWriter(gatewayLink(grant.resource()), grant, config, this::logCalls);
         } finally {
             thread.exit(isOutermost);
@@ -470,7 +525,14 @@ public final class FencegateClient implements AutoCloseable {
             if (!ResourceName.isValid(resource)) {
                 throw new RefusedException(Verdict.MALFORMED, String.valueOf(resource), 0, ResourceName.RULE);
             }
-            return new PendingRead(gateway, this::fetchLinks, resource).await();
+            final LastRecord last = new PendingRead(gateway, this::fetchLinks, resource).await();
+            earlyReads.onRead(resource, last.position());
+            return last;
+        } catch (final RefusedException refused) {
+            if (meansNoRecord(refused)) {
+                earlyReads.onRead(resource, EarlyReads.NO_RECORD);
+            }
+            throw refused;
         } finally {
             thread.exit(true);
         }

@@ -19,6 +19,7 @@ import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.OffsetMismatchException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
+import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -77,6 +78,40 @@ class OffsetWritesTest {
             assertEquals(-1, second.delete().offset());
             assertEquals(0, second.writeIfNext(0, RECORD).offset());
             assertEquals(0, client.read("count").offset());
+        }
+    }
+
+    @Test
+    void anOpenRefusesAReadThatTheEarlierHolderHasOutdated() {
+        try (FencedWriter earlier = client.open(acquire("balance"))) {
+            earlier.write(RECORD);
+            client.release(earlier.grant());
+            final Grant grant = acquire("balance");
+            assertEquals(0, client.read("balance").offset());
+            earlier.write(RECORD);
+
+            assertThrows(IllegalStateException.class, () -> client.openAsync(grant));
+            assertThrows(IllegalStateException.class, () -> client.open(grant));
+            assertThrows(StaleTokenException.class, () -> earlier.write(RECORD));
+            try (FencedWriter writer = client.open(grant)) {
+                assertEquals(2, writer.write(RECORD).offset());
+            }
+        }
+    }
+
+    @Test
+    void anOpenAcceptsAnEarlyReadThatIsStillCurrent() {
+        for (int round = 0; round < 2; round++) {
+            final Grant grant = acquire("stock");
+            if (round == 0) {
+                assertThrows(RefusedException.class, () -> client.read("stock"));
+            } else {
+                assertEquals(0, client.read("stock").offset());
+            }
+            try (FencedWriter writer = client.open(grant)) {
+                assertEquals(round, writer.write(RECORD).offset());
+            }
+            client.release(grant);
         }
     }
 
@@ -226,8 +261,11 @@ class OffsetWritesTest {
     }
 
     private static FencedWriter open(final String resource) {
-        return client.open(
-                client.acquire(resource, Duration.ofMinutes(5), Duration.ZERO).grant());
+        return client.open(acquire(resource));
+    }
+
+    private static Grant acquire(final String resource) {
+        return client.acquire(resource, Duration.ofMinutes(5), Duration.ZERO).grant();
     }
 
     private static void drain(final FencedWriter writer, final WriteListener listener) {
