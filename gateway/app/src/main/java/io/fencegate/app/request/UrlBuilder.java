@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 /** Changes the servers and the login of a connection string, and keeps its other parameters. One thread. */
 final class UrlBuilder {
     private static final List<String> PROXY_PARAMETERS = List.of("ca", "cert", "key", "order");
+    private static final List<String> PATH_PARAMETERS = List.of("credentials", "ca", "cert", "key", "dir", "aeron-dir");
 
     /** The values are percent-encoded. */
     private final Map<String, String> parameters = new LinkedHashMap<>();
@@ -41,6 +42,7 @@ final class UrlBuilder {
                 parameters.put(nameAndValue[0], nameAndValue[1]);
             }
         }
+        PATH_PARAMETERS.forEach(name -> parameters.computeIfPresent(name, (key, path) -> absolute(path)));
     }
 
     /**
@@ -97,12 +99,21 @@ final class UrlBuilder {
         return settings.origin(setting).equals(origin);
     }
 
-    /** The path is made absolute, because the other process may change its working directory. */
+    /** Paths are made absolute, because the other process may change its working directory. */
+    private static String absolute(final String encodedPath) {
+        final boolean isAbsolute = encodedPath.startsWith("/") || encodedPath.regionMatches(true, 0, "%2F", 0, 3);
+        return isAbsolute ? encodedPath : encode(Path.of("").toAbsolutePath().toString()) + "/" + encodedPath;
+    }
+
     private void put(final String name, final Path path) {
         put(name, path.toAbsolutePath().toString());
     }
 
     private void put(final String name, final String value) {
-        parameters.put(name, value.replace("%", "%25").replace("&", "%26").replace("?", "%3F"));
+        parameters.put(name, encode(value));
+    }
+
+    private static String encode(final String value) {
+        return value.replace("%", "%25").replace("&", "%26").replace("?", "%3F");
     }
 }

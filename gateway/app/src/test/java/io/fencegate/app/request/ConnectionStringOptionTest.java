@@ -139,7 +139,7 @@ class ConnectionStringOptionTest {
             delimiter = '|',
             value = {
                 "fencegate://a | --timeout=1s --set=client.label=x |",
-                "fencegate://a | --url=fencegate+tls://p?ca=c&ttl=5s | fencegate+tls://p?ca=c&ttl=5s",
+                "fencegate://a | --url=fencegate+tls://p?ca=/c&ttl=5s | fencegate+tls://p?ca=/c&ttl=5s",
                 "fencegate://a | --url=fencegate://b | fencegate://b:13110",
                 "fencegate://a | --sequencer=0=b:1,1=c:2 | fencegate://b:1,c:2",
                 WITH_LOGIN + "?gateway=none | --sequencer=0=b:1 | fencegate://app:a-secret-of-the-app@b:1?gateway=none",
@@ -159,6 +159,13 @@ class ConnectionStringOptionTest {
     void aProgramGetsTheDirectoryOfALocalServer(@TempDir final Path directory) throws IOException {
         new LocalEndpoints("/aeron", "0=localhost:1", "aeron:ipc").write(directory);
         assertEquals(Optional.of("fencegate:local?dir=" + directory), urlForProgram(WITH_LOGIN, "--dir=" + directory));
+    }
+
+    @Test
+    void aProgramFindsTheFilesOfTheUrlFromAnyDirectory() {
+        assertEquals(
+                Optional.of("fencegate+tls://p?ca=" + Path.of("ca.crt").toAbsolutePath() + "&cert=/c&key=/k"),
+                urlForProgram("", "--url=fencegate+tls://p?ca=ca.crt&cert=/c&key=/k"));
     }
 
     private static Optional<String> urlForProgram(final String variable, final String... args) {
