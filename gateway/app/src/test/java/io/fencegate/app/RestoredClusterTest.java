@@ -88,6 +88,9 @@ class RestoredClusterTest {
         assertRestored("first\n");
         final InProcess withheld = run("acquire orders --credentials " + path("app"));
         assertTrue(withheld.exitCode() == 1 && withheld.err().contains("remainingMs=86"), withheld::toString);
+        final String lock = String.join(" ", args("lock report --skip-if-held --credentials " + path("app")));
+        final InProcess job = InProcess.run((lock + " -- /bin/true").split(" "));
+        assertTrue(job.exitCode() == 1 && job.err().contains("remainingMs=86"), job::toString);
         assertEquals(
                 1, run("sequencer grant-delay 0s --credentials " + path("app")).exitCode());
         assertEquals(

@@ -79,11 +79,14 @@ abstract class LeasingCommand extends ClientCommand {
         } catch (final WaitCancelledException cancelled) {
             return endedBySignal(signals);
         } catch (final LeaseRefusedException refused) {
+            final long withheldMs = withheldMs(client, refused);
+            if (withheldMs > 0) {
+                throw ClientErrors.withheld(refused, withheldMs);
+            }
             if (skipsIfHeld() && HELD.contains(refused.verdict())) {
                 return 0;
             }
-            final long withheldMs = withheldMs(client, refused);
-            throw withheldMs > 0 ? ClientErrors.withheld(refused, withheldMs) : explain(refused);
+            throw explain(refused);
         } catch (final NotReachableException failure) {
             if (signals.hasSignal()) {
                 return endedBySignal(signals);
@@ -162,10 +165,13 @@ abstract class LeasingCommand extends ClientCommand {
     /** Returns the end of the message "interrupted by a signal before …". */
     abstract String nextStep();
 
-    /** Returns for how long grants are withheld, if that is why a wait has timed out without a holder; else 0. */
+    /** Returns for how long grants are withheld, if that is why an acquire has failed without a holder; else 0. */
     private long withheldMs(final FencegateClient client, final LeaseRefusedException refused) {
-        if (!HELD.contains(refused.verdict()) || refused instanceof DeniedException || refused.currentToken() != 0) {
+        if (!HELD.contains(refused.verdict()) || refused.currentToken() != 0) {
             return 0;
+        }
+        if (refused instanceof DeniedException denied) {
+            return denied.remainingMs();
         }
         try {
             final LeaseState state = client.describe(describedName());
