@@ -16,7 +16,8 @@
 (* happens only in these cases:                                            *)
 (*                                                                         *)
 (*  1. The server has had no response since its start, or none since       *)
-(*     another one took its place.                      (IsCurrent)        *)
+(*     another one took its place. After its first check-in, such a start  *)
+(*     needs --check-wait.                              (IsCurrent)        *)
 (*  2. The fence was not reported, or the sequencer has lost the report.   *)
 (*     A floor that was issued after the fence still covers it, unless the *)
 (*     sequencer has lost the token too.                (MayBeAboveFloor)  *)
@@ -27,6 +28,10 @@
 (*  5. The sequencer lost the directory's stamp, and another copy reported *)
 (*     the fence afterwards.                            (Waived)           *)
 (*                                                                         *)
+(* A sequencer stops at a report that proves its rollback (IsProof). Here  *)
+(* it goes on, as it does with durability process. LostSequencer.tla has   *)
+(* the stop.                                                               *)
+(*                                                                         *)
 (* `Broken` names a rule to leave out, to show that it is needed.          *)
 (* `\E x \in {e}` stands for LET where TLC would evaluate e again.         *)
 (***************************************************************************)
@@ -36,6 +41,9 @@ CONSTANTS Servers, Snapshots, Faults, FaultsMax, StampsMax, FencesMax, Broken
 
 \* A long counterexample is found sooner if servers never stop, never start unchecked, and never run init.
 IsCalm == "calm" \in Faults
+
+\* Whether servers are started with --check-wait. Its behaviours include those of the default.
+HasCheckWait == "default wait" \notin Faults
 
 Directories == Servers \cup Snapshots
 Step == 10
@@ -100,6 +108,14 @@ Applied(before, r) ==
         ELSE [s EXCEPT !.floor = r.floor, !.stamp = r.next, !.tokenHighest = Max({inherited, r.tokenHighest}),
                        !.reported = IF isReplacement THEN r.next.fences \cup {t \in @ : t <= r.floor} \* Case 3.
                                     ELSE IF r.next = s.stamp THEN @ ELSE @ \cup r.next.fences]
+
+\* RollbackDetector.onCheckIn. A registry without a stamp may be a rebuilt one.
+\* A replaced journal's stamps are not comparable.
+IsProof(s, r) ==
+    /\ r.kind = "REPORT"
+    /\ r.floor = s.floor \/ Broken = "only the registered journal proves a rollback"
+    /\ s.stamp # NoStamp
+    /\ r.next.count > s.stamp.count + (IF Broken = "the next stamp proves nothing" THEN 0 ELSE 1)
 
 -----------------------------------------------------------------------------
 \* CheckInRules, for a directory k and the sequencer's state s
@@ -218,6 +234,8 @@ Look(d) ==
 
 StartWithoutResponse(d) ==
     /\ ~IsCalm /\ IsStopped(d) /\ (Earlier(disk[d]) = "" \/ Broken = "a stored refusal holds without a response")
+    /\ \/ disk[d].state.confirmed = NoStamp \/ HasCheckWait
+       \/ Broken = "a server that has checked in waits for a response"
     /\ process' = [process EXCEPT ![d].phase = "looking"]
     /\ violated' = violated \cup Unless(Earlier(disk[d]) = "", "was refused")
     /\ UNCHANGED <<sequencer, saved, disk, late, stamps, faults, acknowledged>>
@@ -279,19 +297,19 @@ Open(d) ==
 Surviving(k) == Max(k.fences \cup {k.state.tokenKnown - 1})
 Highest(k, s) == Max({Surviving(k), k.floor, s.floor, s.tokenHighest})
 LooksIntact(k, s) == (s.floor >= 0 \/ s.next > Step) /\ s.next > Surviving(k)
-StepAbove(token) == (token \div Step + 1) * Step
+
+\* A right clock is ahead of every token. Restore.tla has wrong ones.
+Clock == Max(acknowledged)
 
 \* The sequencer before it issues a floor for a directory; the floor is its next token.
 BeforeFloor(k, s) ==
     IF Broken = "a floor is above what survives" THEN s
-    ELSE IF ~LooksIntact(k, s) /\ ~(Broken = "a floor is a step above unknown losses")
-    THEN Raised(s, StepAbove(Highest(k, s)))
+    ELSE IF ~LooksIntact(k, s) /\ ~(Broken = "a floor is at the clock after unknown losses")
+    THEN Raised(s, Max({Highest(k, s), Clock}))
     ELSE Raised(s, Highest(k, s))
 
-\* Case 2: the sequencer has lost the token, and either nothing shows that, or the token is a step above all that survive.
-MayBeAboveFloor(t, k, s) ==
-    /\ faults.sequencer > 0
-    /\ LooksIntact(k, s) \/ t > StepAbove(Highest(k, s))
+\* Case 2: the sequencer has lost the token, and nothing shows that.
+MayBeAboveFloor(k, s) == faults.sequencer > 0 /\ LooksIntact(k, s)
 
 WithFloor(k, s) == [k EXCEPT !.floor = BeforeFloor(k, s).next]
 AfterFloor(k, s) == [BeforeFloor(k, s) EXCEPT !.next = @ + 1]
@@ -299,7 +317,7 @@ Adopt(k) == [NoRequest EXCEPT !.kind = "ADOPT", !.floor = k.floor]
 ToReplace(k) == [k EXCEPT !.state.intent = "REPLACE"]
 
 FloorBreaches(k) ==
-    Unless(\A t \in Lacked(WithFloor(k, sequencer), acknowledged) : MayBeAboveFloor(t, k, sequencer), "floor too low")
+    Unless(Lacked(WithFloor(k, sequencer), acknowledged) = {} \/ MayBeAboveFloor(k, sequencer), "floor too low")
 
 \* The request is lost, or applied now, or arrives late.
 Register(k, s) ==
@@ -389,4 +407,21 @@ AdviceWorks == \A d \in Servers : Earlier(disk[d]) # "" =>
 
 \* The sequencer's tokens are not refused by a server that has reported to it.
 TokensAreAboveReportedFences == sequencer.next > sequencer.tokenHighest
+
+\* No request proves a rollback to a sequencer that has lost nothing, whatever happens to the directories.
+\* Nor does one after a rebuild, if the only journal checks in.
+NoFalseProof ==
+    faults.sequencer = 0 \/ (faults.directory = 0 /\ "roll back" \notin Faults /\ late.kind = "none") =>
+        \A r \in {late} \cup {Request(d) : d \in {d \in Servers : MayReport(d)}} : ~IsProof(sequencer, r)
+
+\* A sequencer that has lost a confirmed stamp finds proof in the server's next one, if it still has an earlier stamp.
+LostStampsAreProof == \A d \in Servers :
+    LET state == process[d].state IN
+    (/\ MayReport(d) /\ state.pending # NoStamp /\ ~process[d].replaces
+     /\ sequencer.floor = disk[d].floor /\ sequencer.stamp # NoStamp
+     /\ sequencer.stamp.count < state.confirmed.count) => IsProof(sequencer, Request(d))
+
+\* By default, a directory that has checked in serves only with the sequencer's verdict.
+CheckedInServersWait ==
+    HasCheckWait \/ \A d \in Servers : process[d].phase = "looking" => disk[d].state.confirmed = NoStamp
 =============================================================================

@@ -59,7 +59,8 @@ vars == <<sequencerVars, gatewayVars>>
 
 -----------------------------------------------------------------------------
 (* Tokens. The offset counts multiples of more terms than a life can have, *)
-(* so that two leadership terms never give one sum.                        *)
+(* so that two leadership terms never give one sum. The clock range gives  *)
+(* each term a block of its own instead, and is left to the simulator.     *)
 
 OffsetStep == IF Broken = "offset steps span all terms" THEN 1 ELSE TermMax + 1
 

@@ -31,14 +31,18 @@ class CheckInModelTest {
     private static final String FLOORS = "FloorsCoverAllFences";
     private static final String ADVICE = "AdviceWorks";
     private static final String TOKENS = "TokensAreAboveReportedFences";
-    private static final String ALL =
-            String.join(" ", COVERED, NO_ALARM, ONE_COPY, REFUSED, NOT_DISPLACED, FLOORS, ADVICE, TOKENS);
+    private static final String NO_PROOF = "NoFalseProof";
+    private static final String PROOF = "LostStampsAreProof";
+    private static final String WAIT = "CheckedInServersWait";
+    private static final String ALL = String.join(
+            " ", COVERED, NO_ALARM, ONE_COPY, REFUSED, NOT_DISPLACED, FLOORS, ADVICE, TOKENS, NO_PROOF, PROOF, WAIT);
 
     /** All faults together have too many states, so each scope has a few. The default build checks the first two. */
     private static final List<Exploration> EXPLORATIONS = List.of(
             new Exploration(new Scope(1, 0, "late request, rebuild, roll back", 1, 2, 1), 5_000),
             new Exploration(new Scope(2, 0, "copy", 1, 2, 1), 7_000),
             new Exploration(new Scope(1, 0, "late request, rebuild, roll back", 1, 3, 1), 12_000),
+            new Exploration(new Scope(1, 1, "copy, default wait", 2, 3, 1), 2_700),
             new Exploration(new Scope(2, 0, "restore", 1, 2, 1), 10_000),
             new Exploration(new Scope(2, 0, "copy, rebuild", 2, 2, 1), 50_000),
             new Exploration(new Scope(1, 1, "copy, replace, roll back", 3, 2, 1), 17_000),
@@ -67,7 +71,16 @@ class CheckInModelTest {
                     COVERED,
                     new Scope(2, 0, "restore, late request", 1, 1, 1)),
             new Rule("a floor is above what survives", FLOORS, new Scope(1, 0, "restore, rebuild", 2, 0, 2)),
-            new Rule("a floor is a step above unknown losses", FLOORS, new Scope(1, 0, "restore, rebuild", 2, 0, 2)),
+            new Rule(
+                    "a floor is at the clock after unknown losses",
+                    FLOORS,
+                    new Scope(1, 0, "restore, rebuild", 2, 0, 2)),
+            new Rule("the next stamp proves nothing", NO_PROOF, new Scope(1, 0, "calm", 0, 2, 1)),
+            new Rule("only the registered journal proves a rollback", NO_PROOF, new Scope(2, 0, "restore", 1, 4, 0)),
+            new Rule(
+                    "a server that has checked in waits for a response",
+                    WAIT,
+                    new Scope(1, 0, "default wait", 0, 1, 0)),
             new Rule("a report raises the sequencer's tokens", TOKENS, new Scope(1, 0, "rebuild", 1, 1, 1)),
             new Rule(
                     "so does that of a journal which the sequencer has lost",
