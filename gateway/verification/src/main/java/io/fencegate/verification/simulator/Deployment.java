@@ -21,6 +21,11 @@ interface Deployment {
         return true;
     }
 
+    /** Whether the operator is still giving a new cluster its floor and its first member. */
+    default boolean isReplacing() {
+        return false;
+    }
+
     /** Starts the gateway for the first time. */
     default void start() {
         processes().forEach(Actor::start);

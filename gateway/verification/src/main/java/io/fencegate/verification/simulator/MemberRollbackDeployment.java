@@ -71,6 +71,11 @@ final class MemberRollbackDeployment implements Deployment {
     }
 
     @Override
+    public boolean isReplacing() {
+        return isReplacing;
+    }
+
+    @Override
     public Actor target(final Stimulus stimulus) {
         return replicated.target(stimulus);
     }
@@ -163,8 +168,7 @@ final class MemberRollbackDeployment implements Deployment {
         sites.forEach(MemberSite::stop);
         replaced = sites.stream().map(this::snapshot).toList();
         source.takeFloor(floor -> {
-            // A restore without a sequencer may repeat its estimate. Then the earlier tickets are checked instead.
-            if (backup == null && floor <= cluster.fenceAcknowledged()) {
+            if (floor <= cluster.fenceAcknowledged()) {
                 failure = "a new cluster's floor is not above an acknowledged fence: floor=" + floor;
             }
             cluster.startOver(source.member());

@@ -4,6 +4,7 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Token;
+import io.fencegate.core.grant.TokenClock;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.verification.checker.fact.Findings;
 import io.fencegate.verification.checker.fact.Property;
@@ -63,6 +64,7 @@ public final class Simulation {
     private static final int INIT_CLIENTS = 3;
     private static final long SETTLE_STEP_NS = 1_030_000_000L;
     private static final int SETTLE_STEPS_MAX = 60;
+    private static final long RESTORE_STEP_NS = 500_000_000L;
 
     private final Plan plan;
     private final RunSettings settings;
@@ -82,6 +84,7 @@ public final class Simulation {
     private final RegistryChecker registry = new RegistryChecker(counters);
     private final List<InitClient> inits = new ArrayList<>();
     private int processes;
+    private boolean isHealed;
 
     private Simulation(final Plan plan) {
         this.plan = plan;
@@ -182,6 +185,7 @@ public final class Simulation {
         operator.start();
         inits.forEach(Actor::start);
         cluster.eavesdrop(intruder::overhear);
+        cluster.onRollbackProven(this::stopAtProof);
         for (int i = 0; i < settings.clients(); i++) {
             clients.add(newClient());
         }
@@ -211,6 +215,7 @@ public final class Simulation {
     }
 
     private void heal() {
+        isHealed = true;
         network.heal();
         cluster.heal();
         cluster.nodes().forEach(Actor::resume);
@@ -281,6 +286,7 @@ public final class Simulation {
             case BREAK_CONNECTION -> client.breakConnections();
             case JUMP_CLOCK -> jumpClock(stimulus, client);
             case RAISE_FLOOR -> raiseFloor(client, resource, amount);
+            case RAISE_TO_CLOCK -> client.operator().raiseFloor(TokenClock.at(scheduler.wallClockMs()));
             case CHANGE_LIMIT -> changeLimit(stimulus.resource(), amount);
             case ROTATE_KEY -> operator.rotate();
             case INIT -> inits.get(stimulus.who() % inits.size()).init();
@@ -296,15 +302,42 @@ public final class Simulation {
     }
 
     private void restoreAll(final Stimulus stimulus) {
-        if (gateway.maySequencerBeLost()) {
+        if (!gateway.maySequencerBeLost()) {
+            return;
+        }
+        if (settings.replicas().isReplicated()) {
+            cluster.restore();
+            cluster.expectNoProof();
+            scheduler.after(RESTORE_STEP_NS, this::completeRestore);
+        } else {
             cluster.forgetAll();
-            gateway.inject(stimulus);
+        }
+        gateway.inject(stimulus);
+    }
+
+    /** The raise ends the restore once the journal is registered, and the tokens are above its floor. */
+    private void completeRestore() {
+        if (cluster.isRestored()) {
+            return;
+        }
+        if (!gateway.isReplacing()) {
+            clients.get(0).operator().raiseFloor(1);
+        }
+        scheduler.after(RESTORE_STEP_NS, this::completeRestore);
+    }
+
+    /** The operator rebuilds the stopped sequencer. In odd seeds it goes on, as with {@code durability=process}. */
+    private void stopAtProof() {
+        if (plan.seed() % 2 == 0 && !isHealed) {
+            counters.count(FaultKind.STOPPED_AT_PROOF);
+            cluster.rebuildWithDelay(settings.ttlMs() + 1);
         }
     }
 
     private void rebuildSequencer() {
         if (gateway.maySequencerBeLost()) {
             cluster.rebuildWithDelay(settings.ttlMs() + 1);
+            cluster.expectNoProof();
             checkHolders(scheduler.nowNs() + HOLDERS_CHECKED_NS);
         }
     }
@@ -510,9 +543,10 @@ public final class Simulation {
         if (registry.violation() != null) {
             return registry.violation();
         }
-        return cluster.isAgreed()
-                ? cluster.mistimed()
-                : "two nodes of the sequencer came to different states by the same log";
+        if (!cluster.isAgreed()) {
+            return "two nodes of the sequencer came to different states by the same log";
+        }
+        return cluster.mistimed() != null ? cluster.mistimed() : cluster.checkProofs();
     }
 
     private void readJournal() {

@@ -36,6 +36,7 @@ class MutantsTest {
                         LogMutants.ALL,
                         RegistryMutants.ALL,
                         ResizeMutants.ALL,
+                        SequencerLossMutants.ALL,
                         CheckInMutants.ALL,
                         CheckInMutants.OF_MEMBERS)
                 .flatMap(List::stream);
@@ -108,6 +109,7 @@ class MutantsTest {
                         LogMutants.ALL,
                         RegistryMutants.ALL,
                         ResizeMutants.ALL,
+                        SequencerLossMutants.ALL,
                         CheckInMutants.ALL,
                         CheckInMutants.OF_MEMBERS)
                 .flatMap(List::stream);

@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 public final class Site {
     private static final int REBOOT_PERCENT = 40;
     private static final int INIT_PERCENT = 40;
+    private static final int CHECK_WAIT_PERCENT = 50;
     private static final long RESTORE_NS_MAX = 3_000_000_000L;
     private static final long STOP_WAIT_NS = 2_000_000_000L;
 
@@ -38,6 +39,10 @@ public final class Site {
     private final SimulatedGateway gateway;
     private final RegistryClient client;
     private final List<String> resources;
+
+    /** Whether its gateway is started with {@code --check-wait}. */
+    private final boolean hasCheckWait;
+
     private SiteDirectory directory;
     private CheckInSession session;
     private CheckInChecker.Run run;
@@ -71,6 +76,7 @@ public final class Site {
         resources = IntStream.range(0, context.settings().resources())
                 .mapToObj(context.settings()::resource)
                 .toList();
+        hasCheckWait = random.of("check wait").once(CHECK_WAIT_PERCENT);
         place = random.bits();
     }
 
@@ -215,6 +221,11 @@ public final class Site {
                 whenDue(this::look);
             } else if (!hasResponse && session.refusal() != null) {
                 stopRefused();
+            } else if (!hasResponse
+                    && !hasCheckWait
+                    && !directory.state.confirmed().isNone()) {
+                context.counters().count(FaultKind.START_DEFERRED);
+                client.retry(this::look);
             } else {
                 serve(hasResponse);
             }

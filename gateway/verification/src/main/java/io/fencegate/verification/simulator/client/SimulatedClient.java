@@ -257,6 +257,17 @@ public final class SimulatedClient extends Actor {
             }
         }
         engine.send(sequencer);
+        if (context.hasCheckIns() && sequencer.isConnected()) {
+            presentUnknownGrant();
+        }
+    }
+
+    /** As {@code SequencerLink} does. */
+    private void presentUnknownGrant() {
+        final Grant unknown = engine.session().takeUnknownGrant();
+        if (unknown != null) {
+            sequencer.send(LeaseCommand.present(engine.requestIds().next(), unknown));
+        }
     }
 
     private void workWriters(final long nowNs) {

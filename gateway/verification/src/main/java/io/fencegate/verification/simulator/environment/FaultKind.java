@@ -159,6 +159,12 @@ public enum FaultKind {
     OFFSETS_ASSIGNED("offsets assigned"),
     /** The sequencer's volumes are put back to a snapshot. */
     SEQUENCER_ROLLED_BACK("sequencer rolled back"),
+    /** The sequencer finds proof of a loss in a ticket. */
+    PROVEN_BY_TICKET("sequencer's loss proven by a ticket"),
+    /** The sequencer finds proof of a loss in a check-in. */
+    PROVEN_BY_CHECK_IN("sequencer's loss proven by a check-in"),
+    /** The sequencer stops at a proof of its rollback, and the operator rebuilds it. */
+    STOPPED_AT_PROOF("sequencer stopped at a proof"),
     /** The gateway's directory is put back to a snapshot, and nobody gives it a floor. */
     DIRECTORY_ROLLED_BACK("gateway's directory rolled back"),
     /** A gateway starts on a copy of the directory, on another host. */
@@ -171,6 +177,8 @@ public enum FaultKind {
     GATEWAY_STOPPED("gateway stopped cleanly"),
     /** A gateway starts without a response from the sequencer. */
     STARTED_UNCHECKED("gateway started unchecked"),
+    /** A gateway that has checked in before does not start, because the sequencer does not respond. */
+    START_DEFERRED("gateway waited for the sequencer"),
     /** A check-in finds that the directory lacks reported progress. */
     REFUSED_ROLLED_BACK("refused as ROLLED_BACK"),
     /** A check-in finds another journal. */
@@ -196,7 +204,13 @@ public enum FaultKind {
     /** The sequencer is retired, and continues with another number of nodes. */
     SEQUENCER_RESIZED("sequencer continued with another number of nodes"),
     /** It continues with the same number. */
-    SEQUENCER_MOVED("sequencer continued with as many nodes");
+    SEQUENCER_MOVED("sequencer continued with as many nodes"),
+    /** Another leader begins a term, after a grant in the clock range. */
+    TERM_CHANGED_IN_CLOCK_RANGE("term changed in the clock range"),
+    /** A new leader lacks acknowledged entries, after such a grant. */
+    SUFFIX_LOST_IN_CLOCK_RANGE("suffix lost in the clock range"),
+    /** The sequencer continues in a new log, after such a grant. */
+    RESIZED_IN_CLOCK_RANGE("resize in the clock range");
 
     private final String text;
 
@@ -218,7 +232,7 @@ public enum FaultKind {
         kinds.remove(LIMIT_SET);
         kinds.remove(FALSE_PROOF);
         kinds.removeAll(EnumSet.range(JOURNAL_REFUSED, JOURNAL_REPEATED));
-        kinds.removeAll(EnumSet.range(SEQUENCER_ROLLED_BACK, SEQUENCER_MOVED));
+        kinds.removeAll(EnumSet.range(SEQUENCER_ROLLED_BACK, RESIZED_IN_CLOCK_RANGE));
         return kinds;
     }
 
@@ -235,6 +249,7 @@ public enum FaultKind {
                 EnumSet.of(GATEWAY_KILLED, GATEWAY_POWER_LOST, CEILING_APPLIED, DIRECTORY_LOST, DIRECTORY_RESTORED));
         kinds.addAll(
                 EnumSet.of(NODE_KILLED, SUFFIX_LOST, AMNESIA, FLOOR_RAISED, CUT_OFF, MESSAGE_LOST, MESSAGE_DELAYED));
+        kinds.add(TERM_CHANGED_IN_CLOCK_RANGE);
         return kinds;
     }
 

@@ -48,7 +48,10 @@ public enum SimulationMode {
                     FaultKind.SEQUENCER_RESIZED,
                     FaultKind.SEQUENCER_MOVED,
                     FaultKind.NODE_KILLED,
-                    FaultKind.TERM_CHANGED);
+                    FaultKind.TERM_CHANGED,
+                    FaultKind.TERM_CHANGED_IN_CLOCK_RANGE,
+                    FaultKind.SUFFIX_LOST_IN_CLOCK_RANGE,
+                    FaultKind.RESIZED_IN_CLOCK_RANGE);
         }
         return hasRollbacks ? FaultKind.ofRollbacks(isReplicated) : FaultKind.of(isReplicated);
     }

@@ -143,7 +143,9 @@ public enum StimulusKind {
     RESTORE_ALL(false, 0),
 
     /** The sequencer is retired, and continues with 1, 3 or 5 nodes. Only ResizePlans draws it. */
-    RESIZE(false, 0);
+    RESIZE(false, 0),
+    /** An operator raises the token floor to the present time in the clock range. Only ResizePlans draws it. */
+    RAISE_TO_CLOCK(false, 0);
 
     private final boolean isFault;
     private final int weight;

@@ -47,7 +47,7 @@ final class Auditor {
     /** Its session at the sequencer. */
     static final long SESSION = Long.MAX_VALUE;
 
-    private static final long CLIENT = 0x4155_4449_544F_5221L;
+    static final long CLIENT = 0x4155_4449_544F_5221L;
 
     private final Route route = new Route(null, 0);
     private final byte[] watch;
@@ -73,6 +73,7 @@ final class Auditor {
     private final LateRepeats repeats;
     private int audited;
     private int watchPosition;
+    private long tokenHighest;
 
     Auditor(final History history, final Scheduler scheduler, final FaultCounters counters, final long answersKeptMs) {
         repeats = new LateRepeats(history, answersKeptMs);
@@ -103,6 +104,7 @@ final class Auditor {
 
     void onNewLife() {
         audited = 0;
+        tokenHighest = 0;
         issued.clear();
         floors.clear();
         leases.clear();
@@ -255,6 +257,11 @@ final class Auditor {
         }
     }
 
+    /** Returns the highest token that it has seen since the sequencer was created or put back, or 0. */
+    long tokenHighest() {
+        return tokenHighest;
+    }
+
     /** What is reckoned of the time that leases last. */
     LeaseTimes times() {
         return times;
@@ -264,6 +271,7 @@ final class Auditor {
         if (!issued.add(token + " " + clientId + " " + resource)) {
             return;
         }
+        tokenHighest = Math.max(tokenHighest, token);
         final Event before = leases.get(resource);
         if (before != null && doubted.contains(before) && word.isEmpty()) {
             ended(before.token(), before.clientId(), resource, UNSEEN);

@@ -1,5 +1,8 @@
 package io.fencegate.verification.simulator.sequencer;
 
+import io.fencegate.core.grant.TokenClock;
+import io.fencegate.sequencer.bootstrap.BootstrapTracker;
+import io.fencegate.sequencer.counters.RollbackEvidence;
 import io.fencegate.sequencer.service.Retirement;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventBuilder;
@@ -31,6 +34,7 @@ import java.util.function.Consumer;
  */
 public final class SimulatedCluster {
     private static final long TICK_NS = 100_000_000L;
+    private static final long PROOF_POLL_NS = 1_000_000_000L;
     private static final int NOBODY = -1;
 
     private final Scheduler scheduler;
@@ -40,6 +44,7 @@ public final class SimulatedCluster {
     private final FaultCounters counters;
     private final History history;
     private final Auditor auditor;
+    private final ProofChecker proofs;
     private final ResizeTracker resizes;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<LogEntry> log = new ArrayList<>();
@@ -55,6 +60,7 @@ public final class SimulatedCluster {
     private int entriesAtElection;
     private int entriesKept = Integer.MAX_VALUE;
     private Consumer<byte[]> eavesdropper = message -> {};
+    private Runnable proofListener = () -> {};
 
     /**
      * A sequencer whose nodes are started.
@@ -81,6 +87,7 @@ public final class SimulatedCluster {
         this.history = history;
         this.auditor =
                 new Auditor(history, scheduler, counters, settings.limits().answersKeptMs());
+        proofs = new ProofChecker(counters);
         resizes = new ResizeTracker(settings.nodes());
         for (int i = 0; i < settings.addresses(); i++) {
             nodes.add(new SimulatedNode(this, scheduler, settings, i));
@@ -154,6 +161,7 @@ public final class SimulatedCluster {
         leader = elected.index();
         if (term > 0) {
             counters.count(FaultKind.TERM_CHANGED);
+            countInClockRange(FaultKind.TERM_CHANGED_IN_CLOCK_RANGE);
         }
         log.add(new LogEntry(LogEntry.Kind.TERM, term, elected.clockMs(), leader, null, null));
         auditor.begin(log, term, elected.clockMs());
@@ -175,12 +183,20 @@ public final class SimulatedCluster {
         }
         log.subList(kept, log.size()).clear();
         resizes.forgetAfter(kept);
+        proofs.onLost(kept);
         counters.count(FaultKind.SUFFIX_LOST);
+        countInClockRange(FaultKind.SUFFIX_LOST_IN_CLOCK_RANGE);
         write(event(EventKind.SUFFIX_LOST)
                 .word(auditor.forgetAfter(kept) ? EventKind.FLOOR_RAISED.name() : "FLOOR_KEPT"));
         for (final SimulatedNode node : nodes) {
             node.forgetAfter(kept);
             rebuild(node);
+        }
+    }
+
+    private void countInClockRange(final FaultKind fault) {
+        if (auditor.tokenHighest() >= TokenClock.START) {
+            counters.count(fault);
         }
     }
 
@@ -267,6 +283,8 @@ public final class SimulatedCluster {
         log.clear();
         underWay.clear();
         auditor.onContinued();
+        proofs.onContinued();
+        countInClockRange(FaultKind.RESIZED_IN_CLOCK_RANGE);
         changeTerm();
         for (final SimulatedNode each : nodes) {
             each.forgetAfter(0);
@@ -312,6 +330,18 @@ public final class SimulatedCluster {
         }
     }
 
+    void onCommand(final int position, final byte[] command, final int restored, final RollbackEvidence evidence) {
+        proofs.onCommand(position, command, restored, evidence);
+        if (evidence != null && proofs.isRolledBack()) {
+            final long lifeProven = life;
+            scheduler.after(PROOF_POLL_NS, () -> {
+                if (life == lifeProven) {
+                    proofListener.run();
+                }
+            });
+        }
+    }
+
     void onApplied(final SimulatedNode node, final int position, final LogEntry entry) {
         auditor.onApplied(position, entry);
         if (node.retirement().outcome() != null) {
@@ -334,6 +364,7 @@ public final class SimulatedCluster {
 
     boolean onEgress(final SimulatedNode node, final NodeSession session, final byte[] message) {
         auditor.onEgress(node.applied(), log.get(node.applied() - 1), message);
+        proofs.onEgress(node.applied(), message);
         if (node.index() != leader || isResponseLost(node) || session.route().client() == null) {
             return true;
         }
@@ -370,6 +401,11 @@ public final class SimulatedCluster {
     /** Somebody hears what clients are told, before they do. @param listener of encoded messages */
     public void eavesdrop(final Consumer<byte[]> listener) {
         eavesdropper = listener;
+    }
+
+    /** Sets what happens when the nodes' processes notice a proof of their rollback, a second after it was logged. */
+    public void onRollbackProven(final Runnable listener) {
+        proofListener = listener;
     }
 
     // ---- faults ---------------------------------------------------------------------------------------------------
@@ -423,6 +459,22 @@ public final class SimulatedCluster {
         forgetAll();
     }
 
+    /** Starts all nodes without a log, as {@code server restore} does. An operator's raise ends the restore. */
+    public void restore() {
+        grantDelayMs = BootstrapTracker.RESTORING;
+        forgetAll();
+    }
+
+    /** Call it after a restore or rebuild beside current directories. A proof is then false, until the next loss. */
+    public void expectNoProof() {
+        proofs.onRecovered();
+    }
+
+    /** {@return whether a node has applied the end of the restore} */
+    public boolean isRestored() {
+        return members().stream().anyMatch(SimulatedNode::isRestored);
+    }
+
     long grantDelayMs() {
         return grantDelayMs;
     }
@@ -430,6 +482,7 @@ public final class SimulatedCluster {
     /** Takes a snapshot of every node's volume. */
     public void saveVolumes() {
         savedLog = List.copyOf(log);
+        proofs.onSaved(log.size(), auditor.tokenHighest());
     }
 
     /** Puts every node's volume back to its last snapshot, if there is one. Terms and tokens may then repeat. */
@@ -437,6 +490,7 @@ public final class SimulatedCluster {
         if (!savedLog.isEmpty()) {
             counters.count(FaultKind.SEQUENCER_ROLLED_BACK);
             restartWith(savedLog);
+            proofs.onRolledBack();
         }
     }
 
@@ -451,6 +505,7 @@ public final class SimulatedCluster {
         entriesKept = Integer.MAX_VALUE;
         write(event(EventKind.LIFE_BEGAN).position(life));
         auditor.onNewLife();
+        proofs.onReplaced();
         changeTerm();
         for (final SimulatedNode node : nodes) {
             node.forgetAfter(0);
@@ -474,6 +529,21 @@ public final class SimulatedCluster {
     /** The first lease that lasted too short or too long. @return a sentence, or null if none did */
     public String mistimed() {
         return auditor.times().violation();
+    }
+
+    /**
+     * Presents all the log's tickets to every node, so call it last.
+     *
+     * @return a description of the run's first false or missing proof of a rollback, or null
+     */
+    public String checkProofs() {
+        for (final SimulatedNode node : members()) {
+            if (node.isUp()) {
+                node.applyUpTo(log.size());
+                proofs.presentAll(node);
+            }
+        }
+        return proofs.violation();
     }
 
     /**

@@ -2,10 +2,12 @@ package io.fencegate.verification.simulator.sequencer;
 
 import io.aeron.Publication;
 import io.aeron.cluster.codecs.CloseReason;
+import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster.Role;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.counters.CounterMirror;
+import io.fencegate.sequencer.counters.RollbackEvidence;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.Retirement;
@@ -40,6 +42,7 @@ final class SimulatedNode extends Actor {
     private final ClusterSettings settings;
     private final int index;
     private final Map<Long, Long> heardNs = new HashMap<>();
+    private SequencerCounters counters;
     private SequencerService service;
     private NodeContext<NodeSession> context;
     private NodeSnapshot snapshot;
@@ -49,6 +52,7 @@ final class SimulatedNode extends Actor {
     private int restored;
 
     private long clockOffsetMs;
+    private boolean isDetached;
 
     SimulatedNode(
             final SimulatedCluster cluster,
@@ -74,6 +78,11 @@ final class SimulatedNode extends Actor {
         return service.retirement();
     }
 
+    /** Returns whether it is up, and has applied the end of a restore or a log that needs none. */
+    boolean isRestored() {
+        return isUp() && counters.isFounded() && !counters.isRestoring();
+    }
+
     /** The clock jumps. */
     void shiftClock(final long byMs) {
         clockOffsetMs += byMs;
@@ -93,7 +102,7 @@ final class SimulatedNode extends Actor {
 
     @Override
     protected void onStart() {
-        final SequencerCounters counters = new SequencerCounters();
+        counters = new SequencerCounters();
         // Without check-ins node 0 never proposes a level, so runs switch at their start, in their middle, or not at
         // all.
         final boolean proposes = index > 0 || settings.hasCheckIns() || settings.hasResizes();
@@ -231,8 +240,7 @@ final class SimulatedNode extends Actor {
             case MESSAGE -> {
                 final NodeSession session = context.sessions().get(entry.number());
                 if (session != null) {
-                    final UnsafeBuffer buffer = new UnsafeBuffer(entry.message());
-                    service.onSessionMessage(session, timestamp, buffer, 0, buffer.capacity(), null);
+                    cluster.onCommand(applied, entry.message(), restored, deliver(session, timestamp, entry.message()));
                 }
             }
             case TIMER -> {
@@ -243,6 +251,19 @@ final class SimulatedNode extends Actor {
             case SNAPSHOT -> snapshot = capture(service::takeSnapshot);
             default -> throw new IllegalStateException("kind=" + entry.kind());
         }
+    }
+
+    /** Returns the proof of a rollback that the service finds in the command, or null. */
+    private RollbackEvidence deliver(final ClientSession session, final long timestamp, final byte[] command) {
+        final RollbackEvidence before = counters.rollbackEvidence().orElse(null);
+        service.onSessionMessage(session, timestamp, new UnsafeBuffer(command), 0, command.length, null);
+        return counters.rollbackEvidence().filter(found -> found != before).orElse(null);
+    }
+
+    /** Applies a command that is not in the log, so the node's state is useless afterwards. */
+    boolean findsProofIn(final byte[] command) {
+        isDetached = true;
+        return deliver(new NodeSession(this, Auditor.SESSION, new Route(null, 0)), clockMs(), command) != null;
     }
 
     /** Whether the service is told of it. */
@@ -280,6 +301,6 @@ final class SimulatedNode extends Actor {
 
     /** The service answers. */
     long onEgress(final NodeSession session, final byte[] message) {
-        return cluster.onEgress(this, session, message) ? 1 : Publication.BACK_PRESSURED;
+        return isDetached || cluster.onEgress(this, session, message) ? 1 : Publication.BACK_PRESSURED;
     }
 }
