@@ -16,6 +16,7 @@ import io.fencegate.core.checkin.FloorEvidence;
 import io.fencegate.core.checkin.FloorPlan;
 import io.fencegate.core.checkin.TokenFloors;
 import io.fencegate.core.grant.Partition;
+import io.fencegate.core.grant.TokenClock;
 import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
@@ -205,7 +206,12 @@ public final class NewFloor {
                 survivors.stream().mapToLong(StoredJournal::storedFloor).max().orElse(0),
                 tokenLater,
                 writtenMs,
-                System.currentTimeMillis());
+                System.currentTimeMillis(),
+                TokenClock.covers(backupMs) ? highestOf(survivors.get(0)) : 0);
+    }
+
+    private static long highestOf(final StoredJournal backup) {
+        return Math.max(backup.tokenIssued(), backup.storedFloor());
     }
 
     private static void requireRightClock(final FloorEvidence evidence) {

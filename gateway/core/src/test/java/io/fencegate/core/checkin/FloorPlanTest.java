@@ -100,6 +100,17 @@ class FloorPlanTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"-PT1H", "PT30S", "PT1H"})
+    void theFloorsOfOneArchiveKeepPaceWhileTheClockPassesItsTokens(final Duration lead) {
+        final long token = TokenClock.at(BACKUP_MS + lead.toMillis());
+        for (long nowMs = BACKUP_MS; nowMs < BACKUP_MS + 7_200_000; nowMs += 10_000) {
+            assertEquals(
+                    TokenClock.at(nowMs + Math.max(0, lead.toMillis())),
+                    new FloorEvidence(token, 0, 0, BACKUP_MS, nowMs, token).estimate());
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"PT0S, false", "-PT59S, false", "-PT61S, true", "P3650D, false", "P3660D, true", "-P20000D, true"})
     void aClockIsWrongIfItIsBeforeTheBackupOrManyYearsAfterIt(final Duration age, final boolean isWrong) {
         assertEquals(isWrong, new FloorEvidence(SURVIVING, 0, 0, BACKUP_MS, BACKUP_MS + age.toMillis()).isClockWrong());
