@@ -105,8 +105,14 @@ public final class Creation implements BootstrapPolicy {
         if (lacksGrantDelay()) {
             return wait.appendTo(NO_LOG, REBUILD_ADVICE);
         }
-        return node != 0 || isRequested()
-                ? ""
+        if (node != 0 || isRequested()) {
+            return "";
+        }
+        return configuration.get(Settings.SEQUENCER_MEMBERS).size() == 1
+                ? "has no data: dir=" + directory
+                        + ". If it has served before, mount its volume, or run fencegate server"
+                        + " restore with a backup. If this cluster is new, run fencegate server create on this host, with"
+                        + " the same options. To join a running cluster, run server resize"
                 : wait.appendTo(
                         "has no log yet, and is looking for the other hosts. If this cluster is new, run fencegate server"
                                 + " create on this host, with the same options. To join a running cluster, run server resize or"
