@@ -14,6 +14,7 @@ import io.fencegate.journal.backup.RestoreRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +60,22 @@ class BackupTest {
         assertTrue(restored.out().strip().endsWith(" complete=false"), restored.out());
         assertTrue(restored.err().contains("may lack acknowledged writes"), restored.err());
         assertFalse(restoreWithoutSequencer("backup-000001", "whole").out().contains("complete=false"));
+    }
+
+    @Test
+    void aCopiedOrRolledBackDirectoryIsNotKnownToBeComplete() throws IOException {
+        final Path node = Files.createDirectories(journal.resolveSibling("sequencer/node0"));
+        final Path proof = Files.writeString(node.resolve("state.lost"), "a ticket");
+        assertEquals(3, backUp().exitCode());
+        Files.delete(proof);
+        assertEquals(0, backUp().exitCode());
+
+        final Path origin = journal.resolve("writer.origin");
+        Files.move(Files.copy(origin, journal.resolve("copy")), origin, StandardCopyOption.ATOMIC_MOVE);
+
+        final InProcess refused = backUp();
+        assertTrue(refused.exitCode() == 3 && refused.err().contains("this directory is a copy"), refused::toString);
+        assertTrue(backUp("--allow-incomplete").out().contains("complete=false"));
     }
 
     @Test
@@ -170,6 +187,24 @@ class BackupTest {
         assertTrue(first > ahead);
         Files.delete(backups.resolve("backup-000001/restored"));
         assertTrue(floorOf(restoreWithoutSequencer("backup-000001", "second")) > first);
+    }
+
+    @Test
+    void aBackupThatWasAheadOfTheClockKeepsItsLead() throws IOException {
+        journal = backups.resolveSibling("ahead/journal");
+        final long aheadMs = System.currentTimeMillis() + 50_000;
+        try (SampleJournal sample = new SampleJournal(journal, 1 << 20)) {
+            sample.fence(0, "orders", TokenClock.at(aheadMs) + 1, "");
+        }
+        assertEquals(0, backUp().exitCode());
+        final Path backup = backups.resolve("backup-000001");
+        final Manifest made = Manifest.read(backup);
+        final long hourMs = TimeUnit.HOURS.toMillis(1);
+        Files.delete(backup.resolve("manifest"));
+        new Manifest(made.journalId(), made.position(), made.files(), List.of(), made.timeMs() - hourMs, List.of())
+                .write(backup);
+
+        assertTrue(floorOf(restoreWithoutSequencer("", "first")) > TokenClock.at(aheadMs + hourMs));
     }
 
     @Test

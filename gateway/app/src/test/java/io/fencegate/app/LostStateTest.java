@@ -114,8 +114,11 @@ class LostStateTest {
         replaceByCopy(0);
 
         assertRefused(start(0, 1), "this directory is a copy");
+        final String[] backup = {"backup", dataOf(0).toString(), directory + "/backups"};
+        assertEquals(3, InProcess.run(backup).exitCode());
 
         Files.delete(originOf(0));
+        assertEquals(0, InProcess.run(backup).exitCode());
         awaitReady(start(0, 1));
         assertEquals(0, call(1, "renew " + ticket).exitCode());
     }

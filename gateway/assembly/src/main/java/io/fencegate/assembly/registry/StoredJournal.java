@@ -129,6 +129,15 @@ public final class StoredJournal {
         return refusal != null && refusal.objection() == Objection.FLOOR_TOO_LOW;
     }
 
+    /** Returns whether a stored refusal says that another journal, or another state of this one, may have later writes. */
+    public boolean isRefusedAsOutdated() {
+        final Refusal refusal = checkIns().read().refusal();
+        return refusal != null
+                && refusal.objection() != Objection.OVERLAP
+                && refusal.objection() != Objection.UNREGISTERED
+                && JournalIdentity.of(journal).floor() < refusal.floorRequired();
+    }
+
     /** Returns whether this is the copy of a restore drill, whose floor no token reaches. */
     public boolean isDrill() {
         return storedFloor() == TokenFloors.UNREACHABLE;

@@ -132,6 +132,11 @@ public final class NodeGuard {
         }
     }
 
+    /** Returns whether a node is a copy, or has a proof that it lacks a part of its history. */
+    public boolean mayBeOutdated() {
+        return !proofs().isEmpty() || !copies().isEmpty();
+    }
+
     /** Takes the operator's word that copies lack nothing. */
     public void acceptCopies() {
         copies().forEach(node -> originOf(node).renew());
