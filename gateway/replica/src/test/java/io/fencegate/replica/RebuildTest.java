@@ -20,6 +20,7 @@ import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.JournalCheckpoint;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.replica.backup.CompletenessCheck;
+import io.fencegate.replica.backup.PeersFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -221,6 +222,20 @@ class RebuildTest {
         // The leader still believes that it leads.
         cluster.stop(cluster.follower());
         assertDoubt(journal, "no member confirmed");
+    }
+
+    @Test
+    void aStopIsCleanOnlyAfterTheLogWasReplayed() {
+        final int leader = cluster.leader();
+        final PeersFile peers = new PeersFile(cluster.journal(leader));
+        cluster.stopAll();
+        assertFalse(peers.exists());
+
+        cluster.start(leader);
+        cluster.await("the journal to open", peers::exists);
+        cluster.stop(leader);
+
+        assertTrue(peers.exists());
     }
 
     @Test

@@ -1,13 +1,12 @@
 package io.fencegate.replica.backup;
 
+import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.journal.backup.FileCopy;
-import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.replica.transfer.Peers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -34,7 +33,7 @@ public final class PeersFile {
         final StringBuilder text = new StringBuilder(peers.clusterId() + " " + peers.memberId() + "\n");
         peers.addresses().forEach(address -> text.append(address.getHostString() + " " + address.getPort() + "\n"));
         try {
-            Files.move(Files.writeString(JournalDirectory.fresh(file), text), file, StandardCopyOption.ATOMIC_MOVE);
+            SyncedFile.replace(file, text.toString());
         } catch (final IOException e) {
             LOGGER.warn("cannot write the members' addresses, so backups cannot be confirmed as complete: {}", file, e);
         }

@@ -59,6 +59,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     private long writerSession = ReplicaSnapshot.NO_SESSION;
     private long batchPosition;
     private boolean hasCaughtUp;
+    private boolean hasLed;
     private boolean isWaiting;
     private boolean isClosed;
 
@@ -207,6 +208,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         }
         reportChecked();
         int work = leader.beforeRequests(cluster, writerSession, nowNs);
+        hasLed |= leader.isServing();
         replica.applyLimits();
         int cycles = 0;
         int cycleWork;
@@ -266,7 +268,11 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         if (!isClosed) {
             isClosed = true;
             isOpen = false;
-            CloseHelper.closeAll(server == null ? null : peersFile::delete, server, replica);
+            CloseHelper.closeAll(server, replica);
+            // Without this file, the journal of an only member counts as complete.
+            if (hasCaughtUp || hasLed) {
+                CloseHelper.close(peersFile::delete);
+            }
         }
     }
 
