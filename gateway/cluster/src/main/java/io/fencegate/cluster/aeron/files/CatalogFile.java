@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,7 +26,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Reads the archive's catalog and verifies its checksums, which Aeron writes but does not check at start-up. It also
- * repairs what a crash leaves: recordings without an end, and an unfinished last entry. Not thread-safe.
+ * repairs what a crash leaves: recordings without an end, an unfinished last entry, and an interrupted change of an
+ * entry. Not thread-safe.
  */
 final class CatalogFile {
     static final String NAME = "archive.catalog";
@@ -101,12 +103,19 @@ final class CatalogFile {
      * method rejects an undamaged last frame if it is padding or lies at the edge of its read buffer, and can crash the
      * JVM. Aeron's pull requests 2217, 2238 and 2263 fix some of these cases, but not the padding.
      *
-     * <p>As in Aeron, the entry keeps its checksum. So this is one atomic write, and the next start verifies the end again.
+     * <p>It also takes back an interrupted purge or truncation. As in Aeron, the entry keeps its checksum. So each write is
+     * atomic, and the next start verifies the end again.
      */
-    void storeStop(final Recording recording, final long stop) throws IOException {
-        write(
-                recording.entryOffset() + HEADER + RecordingDescriptorDecoder.stopPositionEncodingOffset(),
-                bytesOf(stop));
+    void storeExtent(final Recording recording, final long stop) throws IOException {
+        final int body = recording.entryOffset() + HEADER;
+        writeIfChanged(body + RecordingDescriptorDecoder.startPositionEncodingOffset(), recording.start());
+        writeIfChanged(body + RecordingDescriptorDecoder.stopPositionEncodingOffset(), stop);
+    }
+
+    private void writeIfChanged(final int offset, final long value) throws IOException {
+        if (bytes.getLong(offset) != value) {
+            write(offset, bytesOf(value));
+        }
     }
 
     private void write(final int offset, final ByteBuffer source) throws IOException {
@@ -156,25 +165,27 @@ final class CatalogFile {
     }
 
     private Recording entry(final int offset) {
-        final int body = offset + HEADER;
+        final int length = HEADER + bytes.getInt(offset);
         final RecordingDescriptorDecoder entry = new RecordingDescriptorDecoder()
                 .wrap(
                         new UnsafeBuffer(bytes),
-                        body,
+                        offset + HEADER,
                         RecordingDescriptorDecoder.BLOCK_LENGTH,
                         RecordingDescriptorDecoder.SCHEMA_VERSION);
         final long stop = entry.stopPosition();
         final boolean isExact = matchesChecksum(bytes, offset);
-        // After a kill, these two fields are filled in without updating the checksum.
-        bytes.putLong(body + RecordingDescriptorDecoder.stopPositionEncodingOffset(), Aeron.NULL_VALUE);
-        bytes.putLong(body + RecordingDescriptorDecoder.stopTimestampEncodingOffset(), Aeron.NULL_VALUE);
-        if (!isExact && !matchesChecksum(bytes, offset)) {
+        final OptionalLong start = isExact || matchesChecksumAsOpen(offset, length)
+                ? OptionalLong.of(entry.startPosition())
+                : EntryBackup.start(new UnsafeBuffer(bytes, offset, length));
+        if (start.isEmpty()
+                || !IndexEntry.isPosition(entry.startPosition())
+                || stop != Aeron.NULL_VALUE && !IndexEntry.isPosition(stop)) {
             throw new CorruptFileException(file, "checksum mismatch at offset " + offset);
         }
         return new Recording(
                 entry.recordingId(),
                 offset,
-                entry.startPosition(),
+                start.getAsLong(),
                 stop,
                 isExact && stop != Aeron.NULL_VALUE,
                 entry.initialTermId(),
@@ -182,6 +193,16 @@ final class CatalogFile {
                 entry.termBufferLength(),
                 entry.mtuLength(),
                 entry.streamId());
+    }
+
+    /** After a kill, two fields are filled in without updating the checksum. */
+    private boolean matchesChecksumAsOpen(final int offset, final int length) {
+        final ByteBuffer open = ByteBuffer.allocate(length)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(0, bytes, offset, length)
+                .putLong(HEADER + RecordingDescriptorDecoder.stopPositionEncodingOffset(), Aeron.NULL_VALUE)
+                .putLong(HEADER + RecordingDescriptorDecoder.stopTimestampEncodingOffset(), Aeron.NULL_VALUE);
+        return matchesChecksum(open, 0);
     }
 
     /** An entry that replication replaced by a shorter one keeps its length, but its checksum covers less. */

@@ -47,8 +47,8 @@ public final class DirectoryCheck {
     }
 
     /**
-     * Verifies a stopped node's files, erases a torn last frame, and puts on disk what may be only in the page cache.
-     * Afterwards the catalog has the end of every recording.
+     * Verifies a stopped node's files, erases a torn last frame and any {@link LogLeftovers}, and puts on disk what
+     * may be only in the page cache. Afterwards the catalog has the end of every recording.
      *
      * @param archive the directory of the catalog and the segments
      * @param cluster the directory of the vote and {@code recording.log}
@@ -73,17 +73,23 @@ public final class DirectoryCheck {
         final MetadataCopy copy = new MetadataCopy(cluster, run);
         copy.verify(Vote.read(cluster), entries, logEnd);
         final Recording log = verifyTerms();
+        final LogLeftovers leftovers = log == null ? null : new LogLeftovers(archive, log);
         if (log != null) {
             if (!Files.exists(cluster.resolve(NodeStateFile.FILENAME))) {
                 throw new CorruptFileException(cluster.resolve(NodeStateFile.FILENAME), "missing");
             }
-            verifyExtent(log, verifyNewestSnapshot(), log.isStopVerified() ? 0 : CommitMark.read(run));
+            // Committed data after the stop position may show that the catalog is out of date.
+            final boolean isEndCertain = log.isStopVerified() && !leftovers.followStop();
+            verifyExtent(log, verifyNewestSnapshot(), isEndCertain ? 0 : CommitMark.read(run));
         } else if (logEnd > 0 && !copy.exists()) {
             throw new CorruptFileException(index, "lists no term, but the archive has a log");
         }
         rewriteUnsynced(cluster, run);
         for (final RecordingScan scan : scans) {
             scan.eraseTornFrame();
+        }
+        if (leftovers != null) {
+            leftovers.erase();
         }
         if (catalogFile != null) {
             repairCatalog();
@@ -94,9 +100,7 @@ public final class DirectoryCheck {
     private void repairCatalog() throws IOException {
         catalogFile.eraseUnfinishedEntry();
         for (final Recording recording : recordings.values()) {
-            if (recording.isOpen()) {
-                catalogFile.storeStop(recording, ends.get(recording.id()));
-            }
+            catalogFile.storeExtent(recording, ends.get(recording.id()));
         }
     }
 

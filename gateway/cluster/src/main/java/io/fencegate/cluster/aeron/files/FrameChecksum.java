@@ -6,6 +6,7 @@ import io.aeron.archive.checksum.Checksums;
 import io.aeron.protocol.DataHeaderFlyweight;
 import java.nio.ByteOrder;
 import java.util.Objects;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Aeron's CRC-32C of a frame's payload, plus protection for the header, which that CRC omits. Recording copies the
@@ -15,7 +16,7 @@ import java.util.Objects;
  * <p>It relies on {@code RecordingWriter} and {@code ReplaySession} passing a payload that follows its header. No
  * upstream issue is known.
  *
- * <p>The checksums run on the archive thread and do not allocate.
+ * <p>The checksums run on the archive thread, and allocate only for a catalog entry.
  */
 public final class FrameChecksum {
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
@@ -23,7 +24,8 @@ public final class FrameChecksum {
     private FrameChecksum() {}
 
     /**
-     * Returns a checksum for recording, which also fills in the reserved value in the archive's private buffer.
+     * Returns a checksum for recording, which also fills in the reserved value in the archive's private buffer, and
+     * the {@link EntryBackup} of a catalog entry.
      *
      * <p>It throws {@link IndexOutOfBoundsException} for a frame that is not wholly in that buffer. Aeron passes such
      * frames if it has to find the end of a recording; its pull request 2217 adds the same check.
@@ -45,6 +47,8 @@ public final class FrameChecksum {
             }
             if (isData) {
                 header.reservedValue(firstWord(header));
+            } else if (header.flags() == 0) {
+                EntryBackup.store(new UnsafeBuffer(address + offset - HEADER, HEADER + header.frameLength()));
             }
             return crc.compute(address, offset, length);
         };

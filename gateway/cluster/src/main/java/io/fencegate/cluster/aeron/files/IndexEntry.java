@@ -55,7 +55,7 @@ record IndexEntry(long recordingId, long term, long base, long position, long ti
         return new IndexEntry(recordingId, term, base, end, timestamp, serviceId, type);
     }
 
-    private static boolean isPosition(final long value) {
+    static boolean isPosition(final long value) {
         return value >= 0 && value % FrameDescriptor.FRAME_ALIGNMENT == 0;
     }
 }

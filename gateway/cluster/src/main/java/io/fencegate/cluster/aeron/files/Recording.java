@@ -10,7 +10,7 @@ import java.nio.file.Path;
  *
  * @param entryOffset where the entry begins in the catalog
  * @param stop the stop position, or -1 if the node was killed while recording
- * @param isStopVerified whether the entry's checksum covers a stop position
+ * @param isStopVerified whether the entry's checksum covers a stop position; if not, the recording may be longer
  */
 record Recording(
         long id,

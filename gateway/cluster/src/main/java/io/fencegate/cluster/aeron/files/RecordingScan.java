@@ -43,7 +43,8 @@ final class RecordingScan {
                 && Files.exists(recording.segment(archive, position + recording.segmentLength()))) {
             throw damaged("frames are missing before the next segment");
         }
-        if (!recording.isOpen() && position != recording.stop()) {
+        // A truncation lowers the stop position first, and has erased nothing while the checksum does not cover it.
+        if (recording.isStopVerified() ? position != recording.stop() : position < recording.stop()) {
             throw damaged(
                     archive.resolve(CatalogFile.NAME) + " expects the end at " + recording.stop() + ", but it is");
         }
@@ -81,7 +82,9 @@ final class RecordingScan {
             // A kill can precede the creation of a segment. The caller knows how far the recording must reach.
             return false;
         }
-        if (length != recording.segmentLength()) {
+        // A truncation shortens the last segment, and then gives it its length back.
+        final boolean endsAtStop = recording.isLog() && recording.isStopVerified() && base + length == recording.stop();
+        if (length != recording.segmentLength() && !endsAtStop) {
             throw damaged("the segment is missing or has the wrong length");
         }
         try (FileChannel channel = FileChannel.open(file)) {

@@ -40,7 +40,7 @@ public final class SegmentReader {
         }
     }
 
-    private static long basePositionOf(final Path segment) {
+    static long basePositionOf(final Path segment) {
         return Long.parseLong(segment.getFileName().toString().replaceAll("^\\d+-|\\.rec$", ""));
     }
 

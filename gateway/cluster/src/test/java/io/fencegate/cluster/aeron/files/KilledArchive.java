@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.SystemEpochClock;
@@ -119,6 +120,16 @@ final class KilledArchive {
     long stopInAeron() throws Exception {
         try (AutoCloseable catalog = openCatalog()) {
             return (long) call(catalog, "stopPosition", log.id());
+        }
+    }
+
+    /** Calls a method of Aeron's catalog that changes the log's entry, and takes the recording's ID first. */
+    void change(final String method, final Object... arguments) throws Exception {
+        try (AutoCloseable catalog = openCatalog()) {
+            call(
+                    catalog,
+                    method,
+                    Stream.concat(Stream.of(log.id()), Stream.of(arguments)).toArray());
         }
     }
 

@@ -96,7 +96,7 @@ class RecoveryAfterKillTest {
         DirectoryCheck.verify(archive, cluster, cluster);
         assertEquals(log.end(), log.stopInAeron());
 
-        log.append(log.framesOf(HEADER).get(0));
+        Files.write(archive.resolve("1-0.rec"), new byte[KilledArchive.SEGMENT_LENGTH]);
 
         assertThrows(CorruptFileException.class, () -> DirectoryCheck.verify(archive, cluster, cluster));
     }
