@@ -3,6 +3,7 @@ package io.fencegate.cluster;
 import io.aeron.CncFileDescriptor;
 import io.aeron.cluster.RecordingLog;
 import io.fencegate.cluster.aeron.files.DirectoryCheck;
+import io.fencegate.cluster.aeron.files.FirstStart;
 import io.fencegate.cluster.aeron.files.MetadataCopy;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.integrity.CommitMark;
@@ -184,6 +185,7 @@ final class NodeDirectories implements AutoCloseable {
      */
     private void verify(final boolean isSynced) throws IOException {
         final Path run = Files.createDirectories(run().toPath());
+        FirstStart.discardUnfinishedFiles(archive().toPath(), cluster().toPath(), run);
         final boolean isMember = membership.state() == DirectoryState.MEMBER;
         if (isMember) {
             DirectoryCheck.verify(archive().toPath(), cluster().toPath(), run);
