@@ -183,13 +183,12 @@ public final class Resize {
         final List<String> old = survey.current().members();
         final Map<String, HostState> states = client.statesOf(
                 Stream.concat(old.stream(), plan.members().stream()).toList());
-        final List<String> retired = old.stream()
-                .filter(host -> states.containsKey(host) && states.get(host).decided() == plan.plan())
-                .toList();
+        final boolean isRetired = old.stream()
+                .anyMatch(host -> states.containsKey(host) && states.get(host).decided() == plan.plan());
         final List<String> wiped = plan.members().stream()
                 .filter(host -> states.containsKey(host) && hasForgotten(states.get(host), plan))
                 .toList();
-        if (retired.isEmpty() || plan.members().size() - wiped.size() >= plan.majority()) {
+        if (!isRetired || plan.members().size() - wiped.size() >= plan.majority()) {
             return new AssemblyException(
                     FailureKind.UNREACHABLE,
                     "the resize is unfinished, and writes may be paused: " + cause.getMessage()
@@ -199,8 +198,16 @@ public final class Resize {
                 FailureKind.REFUSED,
                 "the resize cannot be finished, because a majority of the new hosts has lost its directory during the"
                         + " pause: lost=" + String.join(",", wiped) + ". If a volume is only not mounted, mount it,"
-                        + " and run the command again. Otherwise stop all hosts, and run on " + retired.get(0)
-                        + ", which has the writes from before the pause: fencegate server restore DIR --dir DIR");
+                        + " and run the command again. Otherwise stop all hosts, " + restoreAdvice(old)
+                        + ": fencegate server restore DIR --dir DIR");
+    }
+
+    /** A host's journal may lag although its sequencer node has retired. */
+    private static String restoreAdvice(final List<String> old) {
+        return old.size() == 1
+                ? "and run on " + old.get(0) + ", which has the writes from before the pause"
+                : "run fencegate journal digest DIR on each of " + String.join(",", old)
+                        + ", and run on the one with the highest positionLast";
     }
 
     private static boolean hasForgotten(final HostState state, final HostList plan) {

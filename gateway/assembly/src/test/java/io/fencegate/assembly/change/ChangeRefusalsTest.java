@@ -105,6 +105,19 @@ final class ChangeRefusalsTest {
     }
 
     @Test
+    void ofSeveralOldHostsNoneIsSaidToHaveAllWrites() {
+        final HostList old = HostList.initial(CLUSTER, hosts(0, 1, 2));
+        final HostList plan = old.resized(1, hosts(3));
+        start(0, state(Status.STARTING, old, plan.plan(), List.of(plan), ProxyState.NONE));
+        startEmpty(3, ProxyState.NONE);
+
+        final AssemblyException failure =
+                assertFails("journal digest DIR on each of " + old.membersText(), () -> resize(hosts(3)));
+
+        assertFalse(failure.getMessage().contains("run on " + address(0)), failure::getMessage);
+    }
+
+    @Test
     void aPausedResizeWithAWipedMinorityAsksOnlyForARerun() {
         startRetiredFor(hosts(0, 1, 2));
         startEmpty(1, ProxyState.NONE);
