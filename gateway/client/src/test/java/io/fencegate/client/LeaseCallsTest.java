@@ -22,6 +22,7 @@ import io.fencegate.codecs.wire.ListLeasesDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.QueuedEncoder;
+import io.fencegate.codecs.wire.RaiseFloorDecoder;
 import io.fencegate.codecs.wire.ReleaseDecoder;
 import io.fencegate.codecs.wire.ReleasedEncoder;
 import io.fencegate.codecs.wire.RenewDecoder;
@@ -30,6 +31,7 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Token;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -274,12 +276,27 @@ class LeaseCallsTest {
     void aLostLeaseIsToldWithBothTokensAndNotAcquiredAgain() {
         final Grant grant = new Grant("orders", TOKEN, client.clientId(), 20_000, SEAL);
         sequencer.script.add(List.of(refused(LeaseVerdict.LEASE_LOST, OTHER)));
+        sequencer.script.add(List.of());
         final LeaseLostException lost = assertThrows(LeaseLostException.class, () -> client.renew(grant, TTL));
         assertEquals(TOKEN, lost.ourToken());
         assertEquals(OTHER, lost.currentToken());
+        assertOnlyPresented(RenewDecoder.TEMPLATE_ID);
         sequencer.script.add(List.of(refused(LeaseVerdict.LEASE_LOST, 0)));
         assertThrows(LeaseLostException.class, () -> client.release(grant));
-        assertEquals(2, sequencer.commands.size());
+        assertOnlyPresented(ReleaseDecoder.TEMPLATE_ID);
+    }
+
+    /** Checks that the refused command was followed only by the grant, which the sequencer did not know. */
+    private void assertOnlyPresented(final int refusedTemplateId) {
+        Await.until(() -> client.poll() >= 0 && sequencer.commands.size() >= 2);
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        assertEquals(
+                refusedTemplateId, header.wrap(sequencer.commands.remove(), 0).templateId());
+        final RaiseFloorDecoder presented =
+                new RaiseFloorDecoder().wrapAndApplyHeader(sequencer.commands.remove(), 0, header);
+        assertEquals(TOKEN, presented.token());
+        assertEquals(SEAL, presented.proof());
+        assertEquals(0, sequencer.commands.size());
     }
 
     @Test

@@ -137,7 +137,7 @@ class FencedLockTest {
     @Test
     @Tag("loopback")
     void manyWaitsDoNotBlockAFreeLock(final EmbeddedFencegate kit) throws Exception {
-        final String url = kit.udpUrl().split("\\?")[0];
+        final String url = kit.udpUrl().split("\\?")[0] + "?gateway=none";
         try (FencegateConnection gate = FencegateConnection.connect(url)) {
             final List<Future<HeldLock>> waiters = new ArrayList<>();
             try (FencegateConnection other = FencegateConnection.connect(url)) {
