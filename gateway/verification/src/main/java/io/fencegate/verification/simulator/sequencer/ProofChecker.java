@@ -5,6 +5,7 @@ import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.RaiseFloorDecoder;
 import io.fencegate.codecs.wire.RaiseFloorEncoder;
+import io.fencegate.codecs.wire.StandingDecoder;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.TokenClock;
 import io.fencegate.sequencer.counters.RollbackEvidence;
@@ -24,7 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <ul>
  *   <li>A sequencer that has lost nothing since it was created, restored or rebuilt finds no proof.
  *   <li>A ticket that the log has granted is no proof, whatever else was lost.
- *   <li>A ticket that a rollback has lost from the last term of its snapshot is proof.
+ *   <li>A ticket that a rollback has lost from the last term of its snapshot is proof, until a floor is bound.
  * </ul>
  *
  * <p>One thread.
@@ -40,6 +41,7 @@ final class ProofChecker {
     private final FaultCounters counters;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final GrantedDecoder granted = new GrantedDecoder();
+    private final StandingDecoder standing = new StandingDecoder();
     private final RaiseFloorDecoder raiseFloor = new RaiseFloorDecoder();
 
     /** The log's sealed tickets and their positions. Those that need no entry of this log are at 0. */
@@ -49,6 +51,10 @@ final class ProofChecker {
     private Snapshot rolledBackTo = NONE;
     private boolean continuesSaved;
     private boolean isIntact = true;
+
+    /** Seals that are bound to another floor than the registered one do not verify, and so prove nothing. */
+    private boolean mayHaveBoundFloor;
+
     private int examined;
     private String violation;
 
@@ -68,19 +74,23 @@ final class ProofChecker {
 
     void onEgress(final int position, final byte[] message) {
         final UnsafeBuffer buffer = new UnsafeBuffer(message);
-        if (header.wrap(buffer, 0).templateId() != GrantedDecoder.TEMPLATE_ID) {
-            return;
+        final int template = header.wrap(buffer, 0).templateId();
+        if (template == StandingDecoder.TEMPLATE_ID) {
+            mayHaveBoundFloor |= standing.wrapAndApplyHeader(buffer, 0, header).token() >= TokenClock.START;
+        } else if (template == GrantedDecoder.TEMPLATE_ID) {
+            granted.wrapAndApplyHeader(buffer, 0, header);
+            onGranted(position);
         }
-        granted.wrapAndApplyHeader(buffer, 0, header);
+    }
+
+    private void onGranted(final int position) {
         if (granted.seal() == 0) {
             return;
         }
         final Ticket ticket = new Ticket(granted.resource(), granted.token(), granted.clientId(), granted.seal());
         positions.putIfAbsent(ticket, position);
-        // In the clock range, the seal may be bound to a floor that the snapshot lacks.
         if (continuesSaved
                 && ticket.token() > saved.tokenHighest()
-                && ticket.token() < TokenClock.START
                 && Token.term(ticket.token()) == Token.term(saved.tokenHighest())) {
             saved.laterInTerm().add(ticket);
         }
@@ -106,6 +116,7 @@ final class ProofChecker {
         if (evidence == null
                 && ticket != null
                 && hasSeenElection
+                && !mayHaveBoundFloor
                 && rolledBackTo.laterInTerm().contains(ticket)) {
             report("a sequencer that was rolled back ignores a lost ticket: token=" + Token.describe(ticket.token()));
         }
