@@ -128,7 +128,7 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
             final OptionalInt member,
             final Runnable whileWaiting) {
         final Site site = siteOf(configuration, directory, member);
-        final CheckInState stored = site.checkIns().read();
+        final CheckInState stored = Preparation.explained(site, site.checkIns()::read);
         if (endpoints.isEmpty() || stored.confirmed().isNone() || stored.refusal() != null) {
             return;
         }
@@ -187,7 +187,7 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
         if (isCreating) {
             new RegistryCheck(site, registry, wait, listener::onNotice).rememberCreated();
         }
-        final CheckInState stored = site.checkIns().read();
+        final CheckInState stored = Preparation.explained(site, site.checkIns()::read);
         final Refusal refusal = stored.refusalAt(
                 CheckInRules.entryOf(server.get(), stored, null).floor());
         if (refusal != null && !site.isMember()) {
