@@ -228,7 +228,7 @@ final class Hosts {
                 "acquire",
                 "early",
                 "--url",
-                "fencegate://" + listOf(servers),
+                "fencegate://" + listOf(servers) + "?gateway=none",
                 "--credentials",
                 SECRET,
                 "--timeout",
