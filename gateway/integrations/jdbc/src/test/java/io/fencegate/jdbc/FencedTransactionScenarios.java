@@ -198,6 +198,30 @@ abstract class FencedTransactionScenarios {
         assertEquals(12, database.execute("SELECT n FROM " + name));
     }
 
+    /** A JTA transaction prepares all its branches before it commits any. */
+    @Test
+    void oneThreadCommitsWithTwoTablesOfOneServer() throws Exception {
+        final HeldLock held = acquire(oldGate, newCounter());
+        try (Connection first = plain(SERIALIZABLE).getConnection();
+                Connection second = DriverManager.getConnection(database.createSchema("branch"))) {
+            final List<TransactionFence> fences = new ArrayList<>();
+            for (final Connection branch : List.of(first, second)) {
+                final FenceTable table = FenceTable.of(branch);
+                table.create();
+                branch.setAutoCommit(false);
+                final TransactionFence fence = new TransactionFence(table, new Claim(held));
+                fences.add(fence);
+                fence.enter();
+                fence.prepareCommit();
+            }
+            execute(first, "UPDATE " + held.name() + " SET n = 7");
+            first.commit();
+            second.commit();
+            fences.forEach(fence -> fence.exit(true));
+        }
+        assertEquals(8, increment(plain(SERIALIZABLE), takeOver(held.name())));
+    }
+
     @Test
     void anotherDeploymentsWorkUnderTheSameNameIsNotDisturbed() throws Exception {
         final String url = database.createSchema("staging");

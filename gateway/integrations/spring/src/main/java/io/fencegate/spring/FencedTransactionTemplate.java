@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -187,6 +188,10 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
             final T result = work.get();
             hasReturned = true;
             return result;
+        } catch (final UncategorizedSQLException failure) {
+            // Spring does not know MariaDB's error for a row that is newer than the snapshot.
+            final SQLException cause = failure.getSQLException();
+            throw FenceTable.isSerializationFailure(cause) ? JoinedFence.translate(cause) : failure;
         } finally {
             ThreadWork.NONE.enter();
             if (!hasReturned) {

@@ -55,7 +55,7 @@ final class JoinedFence implements TransactionSynchronization {
         final TransactionFence fence = new TransactionFence(table, claim.share());
         EnclosingTransaction.register(dataSource, new Exit(fence));
         EnclosingTransaction.register(dataSource, new JoinedFence(dataSource, claim.name(), fence));
-        fence.enter();
+        fence.join();
         return fence;
     }
 

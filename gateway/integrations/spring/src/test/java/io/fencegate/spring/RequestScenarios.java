@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
@@ -55,6 +56,7 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -246,6 +248,38 @@ abstract class RequestScenarios {
     }
 
     @Test
+    void aJoinedTransactionCannotOverwriteTheCommitOfAnotherLogin() throws Exception {
+        assumeTrue(kind == TestDatabase.Kind.MARIADB, "PostgreSQL always refuses a write that its snapshot outdates");
+        final String table = "app.cart";
+        final DataSource batch = new DriverManagerDataSource(database.createLogin("batch", table));
+        final TransactionTemplate snapshot = new TransactionTemplate(manager);
+        snapshot.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+        final List<Runnable> deposits = List.of(
+                () -> cart().total++,
+                () -> jdbc.update("UPDATE cart SET total = ?", queried("SELECT total FROM cart") + 1));
+        for (final Runnable deposit : deposits) {
+            inRequest(() -> assertThrows(
+                    ConcurrencyFailureException.class,
+                    () -> snapshot.executeWithoutResult(status -> {
+                        cart();
+                        asRival(batch, "UPDATE " + table + " SET total = total + 100");
+                        underLock(deposit);
+                    })));
+        }
+        inRequest(() -> {
+            cart();
+            final String mode = "SELECT @@innodb_snapshot_isolation";
+            final long before = snapshot.execute(status -> queried(mode));
+            snapshot.executeWithoutResult(status -> {
+                queried("SELECT total FROM cart");
+                underLock(() -> cart().total++);
+            });
+            assertEquals(before, (long) snapshot.execute(status -> queried(mode)));
+        });
+        assertEquals(201, stored("total"));
+    }
+
+    @Test
     void eachLockOfASetFencesTheTransaction() throws Exception {
         try (HeldLockSet held = gate.lockAll(Set.of("cart", "stock")).acquire()) {
             inRequest(() -> fenced.run(held, () -> cart().total++));
@@ -388,10 +422,14 @@ abstract class RequestScenarios {
     }
 
     private void asRival(final String... statements) {
+        asRival(jdbc.getDataSource(), statements);
+    }
+
+    private void asRival(final DataSource source, final String... statements) {
         CompletableFuture.runAsync(() -> assertDoesNotThrow(() -> {
                     try (HeldLock held = rival.lock("cart").acquire()) {
                         FencedTransactions.run(
-                                jdbc.getDataSource(), held, connection -> TestDatabase.execute(connection, statements));
+                                source, held, connection -> TestDatabase.execute(connection, statements));
                     }
                 }))
                 .join();
@@ -413,6 +451,10 @@ abstract class RequestScenarios {
 
     private void addVisit() {
         jdbc.update("UPDATE cart SET visits = visits + 1");
+    }
+
+    private long queried(final String sql) {
+        return jdbc.queryForObject(sql, Long.class);
     }
 
     private long stored(final String column) {

@@ -72,11 +72,22 @@ public abstract class FenceTable {
     /** Takes a named lock without waiting. It lasts at least until the transaction ends. */
     abstract boolean tryLock(long key) throws SQLException;
 
-    /** Like {@link #tryLock}, for a named lock that is the same for all tables of fences. */
+    /** Like {@link #tryLock}, for a named lock that is the same for all tables of fences. Sessions may share it. */
     abstract boolean tryCommitLock(long key) throws SQLException;
 
     /** Returns whether no other session has such a lock. */
     abstract boolean isCommitLockFree(long key) throws SQLException;
+
+    /** Returns whether a session of this server has such a lock. */
+    abstract boolean hasCommitLock(long key, long sessionId) throws SQLException;
+
+    /** Returns whether the transaction may have a snapshot, and could overwrite rows that are newer than that. */
+    boolean mayOverwriteUnseenRows() throws SQLException {
+        return false;
+    }
+
+    /** Makes the server refuse that, until {@link #unlockAll}. */
+    void protectUnseenRows() throws SQLException {}
 
     /** Returns false only if no holder can have another table of fences. */
     abstract boolean mayHaveOtherTables() throws SQLException;

@@ -2,6 +2,7 @@ package io.fencegate.jdbc.internal;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -16,6 +17,7 @@ final class MariaDbTable extends FenceTable {
     private static final String KEY = "CONCAT('fencegate.', MD5(CONVERT(? USING utf8mb4)), '.', ?)";
 
     private static final String IS_OWNER = "SELECT IS_USED_LOCK(" + KEY + ") = CONNECTION_ID()";
+    private static final String IS_OWNED_BY = "SELECT IS_USED_LOCK(" + KEY + ") = ?";
     private static final String IS_FREE = "SELECT COALESCE(IS_USED_LOCK(" + KEY + ") = CONNECTION_ID(), 1)";
 
     /** No database has this name. */
@@ -24,6 +26,7 @@ final class MariaDbTable extends FenceTable {
     private static final String MISSING_TABLE = "42S02";
     private static final int NO_SUCH_THREAD = 1094;
     private static final int ACCESS_DENIED = 1142;
+    private static final int UNKNOWN_VARIABLE = 1193;
     private static final Pattern RELEASE_ALL = Pattern.compile("(?i)\\bRELEASE_ALL_LOCKS\\s*\\(");
 
     /** One statement that cannot commit unless auto-commit is on. Functions and triggers never can. */
@@ -32,6 +35,7 @@ final class MariaDbTable extends FenceTable {
 
     private final Deque<LockName> keysLocked = new ArrayDeque<>();
     private long nonceFound;
+    private boolean hasSetSnapshotIsolation;
 
     private record LockName(Object space, long key) {}
 
@@ -83,6 +87,40 @@ final class MariaDbTable extends FenceTable {
         return number(IS_FREE, ALL_DATABASES, key) != 0;
     }
 
+    @Override
+    boolean hasCommitLock(final long key, final long sessionId) throws SQLException {
+        return number(IS_OWNED_BY, ALL_DATABASES, key, sessionId) != 0;
+    }
+
+    @Override
+    boolean mayOverwriteUnseenRows() throws SQLException {
+        return isInTransaction() && keepsSnapshot();
+    }
+
+    /** At the other isolation levels, no read uses an earlier snapshot. */
+    private boolean keepsSnapshot() throws SQLException {
+        return connection.getTransactionIsolation() == Connection.TRANSACTION_REPEATABLE_READ;
+    }
+
+    @Override
+    void protectUnseenRows() throws SQLException {
+        try {
+            if (number("SELECT @@innodb_snapshot_isolation") == 0) {
+                number("SET SESSION innodb_snapshot_isolation = ON");
+                hasSetSnapshotIsolation = true;
+            }
+        } catch (final SQLException failure) {
+            if (failure.getErrorCode() != UNKNOWN_VARIABLE) {
+                throw failure;
+            }
+            throw new SQLFeatureNotSupportedException(
+                    "This transaction began before its fence, and the server lacks innodb_snapshot_isolation, so it"
+                            + " could overwrite an earlier holder's commit. Upgrade MariaDB, use READ COMMITTED, or"
+                            + " call the template before the transaction's first statement.",
+                    failure);
+        }
+    }
+
     /** A login does not see the databases of other logins. */
     @Override
     boolean mayHaveOtherTables() {
@@ -108,6 +146,10 @@ final class MariaDbTable extends FenceTable {
         while (!keysLocked.isEmpty()) {
             final LockName lock = keysLocked.pop();
             number("SELECT RELEASE_LOCK(" + KEY + ")", lock.space(), lock.key());
+        }
+        if (hasSetSnapshotIsolation) {
+            number("SET SESSION innodb_snapshot_isolation = OFF");
+            hasSetSnapshotIsolation = false;
         }
     }
 
@@ -157,11 +199,10 @@ final class MariaDbTable extends FenceTable {
         }
     }
 
-    /** At the other isolation levels, no read uses an earlier snapshot. */
     @Override
     void checkLastWorkFinished(final String resource) throws SQLException {
         final boolean isUnfinished = nonceFound != 0 && nonceFound % 2 == 0;
-        if (isUnfinished && connection.getTransactionIsolation() == Connection.TRANSACTION_REPEATABLE_READ) {
+        if (isUnfinished && keepsSnapshot()) {
             throw new SQLTransactionRollbackException(
                     "Earlier work under the lock committed in parts and was cut off, so this transaction's snapshot"
                             + " may lack a part: resource=" + resource + ". Retry it.",

@@ -72,9 +72,15 @@ final class PostgresTable extends FenceTable {
         return number("SELECT pg_try_advisory_xact_lock(?)::int", advisoryKey(key)) != 0;
     }
 
+    /** Each branch of a JTA transaction needs it, because the lock ends with the branch's commit. */
     @Override
     boolean tryCommitLock(final long key) throws SQLException {
-        return number("SELECT pg_try_advisory_xact_lock(?)::int", key) != 0;
+        return number("SELECT pg_try_advisory_xact_lock_shared(?)::int", key) != 0;
+    }
+
+    @Override
+    boolean hasCommitLock(final long key, final long sessionId) throws SQLException {
+        return number("SELECT 1" + FROM_OWNER + " AND pid = ?", key, sessionId) != 0;
     }
 
     @Override

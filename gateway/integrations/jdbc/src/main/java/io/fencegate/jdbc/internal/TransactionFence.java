@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -75,7 +76,7 @@ public final class TransactionFence {
         table.require(null);
         final long tokenStored = table.locator.withRights(() -> {
             lockNames();
-            await(() -> table.isCommitLockFree(commitKey()), this::refuseWhileCommitting);
+            await(() -> table.isCommitLockFree(commitKey()) || isOwnCommit(), this::refuseWhileCommitting);
             return table.lockRow(name);
         });
         claim.refuseIfStale(tokenStored);
@@ -89,6 +90,17 @@ public final class TransactionFence {
             updateRow();
             return tokenStored < token;
         });
+    }
+
+    /**
+     * Like {@link #enter}, in a transaction that may have read already. Its snapshot may lack the commit of an earlier
+     * holder with another table, which no nonce shows. Only the server can then keep it from overwriting that commit.
+     */
+    public void join() throws SQLException {
+        final boolean mayOverwrite = table.mayOverwriteUnseenRows();
+        if (enter() && mayOverwrite) {
+            table.protectUnseenRows();
+        }
     }
 
     /**
@@ -117,10 +129,25 @@ public final class TransactionFence {
 
     /** This thread may have reached that table through another URL, and must not wait for itself. */
     private boolean isAlreadyFencedIn(final TableLocator.Location location) {
+        return siblings().stream().anyMatch(other -> other.table.hasLocksIn(location.lockSpace()));
+    }
+
+    /** This thread may have the commit lock on another connection, as in a JTA transaction, and must not wait for it. */
+    private boolean isOwnCommit() throws SQLException {
+        for (final TransactionFence other : siblings()) {
+            if (other.state == State.PREPARED && table.hasCommitLock(commitKey(), other.table.locator.sessionId())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns this thread's other open fences of the same hold. */
+    private List<TransactionFence> siblings() {
         return OPEN.values().stream()
                 .filter(other -> other != this && other.entrant.thread() == entrant.thread())
                 .filter(other -> other.name.equals(name) && other.token == token)
-                .anyMatch(other -> other.table.hasLocksIn(location.lockSpace()));
+                .toList();
     }
 
     /** Follows a rollback to a savepoint from before {@link #enter}. If a newer holder has begun, the commit fails. */
@@ -152,7 +179,7 @@ public final class TransactionFence {
      */
     public void prepareCommit() throws SQLException {
         prepare(() -> {
-            await(() -> table.tryCommitLock(commitKey()), this::refuseWhileCommitting);
+            await(() -> table.tryCommitLock(commitKey()) || isOwnCommit(), this::refuseWhileCommitting);
             if (table.mayHaveOtherTables()) {
                 claim.confirm();
             }
