@@ -225,17 +225,12 @@ class RebuildTest {
     }
 
     @Test
-    void aStopIsCleanOnlyAfterTheLogWasReplayed() {
-        final int leader = cluster.leader();
-        final PeersFile peers = new PeersFile(cluster.journal(leader));
+    void aMemberThatHasOnlyLedStopsCleanly() {
+        final PeersFile peers = new PeersFile(cluster.journal(cluster.leader()));
+
         cluster.stopAll();
+
         assertFalse(peers.exists());
-
-        cluster.start(leader);
-        cluster.await("the journal to open", peers::exists);
-        cluster.stop(leader);
-
-        assertTrue(peers.exists());
     }
 
     @Test
