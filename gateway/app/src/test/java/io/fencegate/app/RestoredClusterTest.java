@@ -2,13 +2,17 @@ package io.fencegate.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.error.NotReachableException;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.Ticket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,9 +92,10 @@ class RestoredClusterTest {
         assertRestored("first\n");
         final InProcess withheld = run("acquire orders --credentials " + path("app"));
         assertTrue(withheld.exitCode() == 1 && withheld.err().contains("remainingMs=86"), withheld::toString);
-        final String lock = String.join(" ", args("lock report --skip-if-held --credentials " + path("app")));
+        final String lock = String.join(" ", args("lock orders --skip-if-held --credentials " + path("app")));
         final InProcess job = InProcess.run((lock + " -- /bin/true").split(" "));
         assertTrue(job.exitCode() == 1 && job.err().contains("remainingMs=86"), job::toString);
+        assertTriesFail();
         assertEquals(
                 1, run("sequencer grant-delay 0s --credentials " + path("app")).exitCode());
         assertEquals(
@@ -201,6 +206,16 @@ class RestoredClusterTest {
 
     private InProcess run(final String command) {
         return InProcess.run(args(command));
+    }
+
+    private void assertTriesFail() {
+        final String url = "fencegate://127.0.0.1:" + port + "?gateway=auto&timeout=60s&credentials=" + path("app");
+        try (FencegateConnection gate = FencegateConnection.connect(url)) {
+            final String message = assertThrows(NotReachableException.class, gate.lock("orders")::tryLock)
+                    .getMessage();
+            assertTrue(message.contains("withholds grants"), message);
+            assertThrows(NotReachableException.class, () -> gate.mutex("orders").tryAcquire(Duration.ZERO));
+        }
     }
 
     private String[] args(final String command) {

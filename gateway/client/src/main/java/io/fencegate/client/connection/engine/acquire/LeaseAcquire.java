@@ -134,10 +134,13 @@ final class LeaseAcquire {
     }
 
     private State onFailed(final FencegateException failure, final long nowNs) {
-        if (failure instanceof DeniedException) {
+        if (failure instanceof DeniedException denied) {
             mayBeGranted = false;
             if (!waiter.mayWait && !waiter.isDone()) {
-                waiter.outage = null;
+                // A denial without a holder comes from a grant delay, during which no host would run a scheduled job.
+                waiter.outage = denied.currentToken() == 0
+                        ? new NotReachableException("Gave up on a lock that may be free:", denied)
+                        : null;
                 waiter.complete(null);
             }
             return waiter.isDone() ? State.ABANDONED : retryAt(nowNs + RETRY_NS);
