@@ -59,8 +59,7 @@
     <properties>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
-        <!-- The client runs inside applications, and those of earlier releases may be on Java 17. -->
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <root.directory>${maven.multiModuleProjectDirectory}</root.directory>
 
         <!-- Placeholders in a reserved domain: the project has no public home yet. See docs/internals/publishing.md. -->
@@ -626,7 +625,7 @@
                                 </requireMavenVersion>
                                 <requireJavaVersion>
                                     <version>[25,)</version>
-                                    <message>The build needs JDK 25 or newer: set JAVA_HOME. What it builds also runs on Java 17.</message>
+                                    <message>The build needs JDK 25 or newer: set JAVA_HOME.</message>
                                 </requireJavaVersion>
                                 <requirePluginVersions/>
                                 <requireUpperBoundDeps/>
@@ -851,7 +850,7 @@
                                 <include>io/fencegate/sequencer/upkeep/UpkeepConfig.java</include>
                                 <include>io/fencegate/storage/admission/Endpoints.java</include>
                                 <include>io/fencegate/storage/durability/Durability.java</include>
-                                <include>io/fencegate/storage/line/LineState.java</include>
+                                <include>io/fencegate/storage/eventloop/EventLoopState.java</include>
                                 <include>io/fencegate/storage/recovery/FenceLimitsException.java</include>
                                 <include>io/fencegate/storage/recovery/RecoveryReport.java</include>
                                 <include>io/fencegate/storage/recovery/SealKeyMissingException.java</include>

@@ -21,11 +21,6 @@
 
     <dependencies>
         <dependency>
-            <!-- Unused here. Earlier releases of this artifact had its idle strategies and wake-ups. -->
-            <groupId>io.fencegate</groupId>
-            <artifactId>fencegate-transport</artifactId>
-        </dependency>
-        <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
         </dependency>
@@ -94,9 +89,6 @@
                                         <exclude>io.aeron</exclude>
                                         <exclude>net.openhft</exclude>
                                     </excludes>
-                                    <includes>
-                                        <include>io.fencegate:fencegate-transport</include>
-                                    </includes>
                                 </bannedDependencies>
                             </rules>
                         </configuration>

@@ -17,7 +17,7 @@ final class Allocations {
     private long own;
 
     Allocations(final Thread otherThread) {
-        otherId = otherThread.getId();
+        otherId = otherThread.threadId();
         if (!threads.isThreadAllocatedMemorySupported() || !threads.isThreadAllocatedMemoryEnabled()) {
             throw new IllegalStateException("this JVM cannot measure allocation per thread");
         }

@@ -14,7 +14,7 @@ import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.harness.Paired;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.storage.session.SessionLimits;
 import java.util.ArrayList;
 import java.util.List;

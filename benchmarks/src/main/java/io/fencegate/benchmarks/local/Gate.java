@@ -52,7 +52,7 @@ public final class Gate {
     public long cpuNs() {
         long cpuNs = 0;
         for (final Thread thread : threads) {
-            cpuNs += Math.max(0, THREADS.getThreadCpuTime(thread.getId()));
+            cpuNs += Math.max(0, THREADS.getThreadCpuTime(thread.threadId()));
         }
         return cpuNs;
     }

@@ -8,7 +8,7 @@ import io.fencegate.benchmarks.run.ShutdownHook;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.cluster.driver.WakingDriver;
 import io.fencegate.codecs.internal.FileTree;
-import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.transport.wakeup.LocalDriver;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;

@@ -17,7 +17,7 @@ import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.storage.Threading;
 import io.fencegate.storage.admission.Endpoints;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.storage.session.SessionLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;

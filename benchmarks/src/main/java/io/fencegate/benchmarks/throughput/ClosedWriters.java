@@ -6,7 +6,7 @@ import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.benchmarks.throughput.SyncBaseline.Limit;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

@@ -16,8 +16,6 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.codecs.wakeup.Doorbell;
-import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Token;
@@ -25,6 +23,8 @@ import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.Threading;
+import io.fencegate.transport.wakeup.Doorbell;
+import io.fencegate.transport.wakeup.DoorbellAddress;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -124,7 +124,7 @@ class WakeUpTest {
                 .filter(thread -> thread.getName().equals(Threading.LINE))
                 .findAny()
                 .orElseThrow()
-                .getId();
+                .threadId();
         final long before = threads.getThreadAllocatedBytes(eventLoop);
         for (int i = 0; i < WRITES; i++) {
             // The doorbell's flag: the event loop is asleep, or about to be.

@@ -16,7 +16,7 @@ import io.fencegate.client.session.writer.WriteOutcome;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterState;
-import io.fencegate.codecs.wakeup.DriverAccess;
+import io.fencegate.transport.wakeup.DriverAccess;
 import java.util.Iterator;
 import java.util.Objects;
 import java.util.function.Consumer;

@@ -9,7 +9,7 @@ import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.reader.FetchCursor;
-import io.fencegate.codecs.idle.WakeIdleStrategy;
+import io.fencegate.transport.idle.WakeIdleStrategy;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;

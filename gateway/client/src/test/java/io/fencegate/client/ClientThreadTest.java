@@ -100,8 +100,8 @@ class ClientThreadTest {
     @Test
     void aListenerMayOfferAndCloseButNotPollOrBlock() {
         sequencer.law = templateId -> templateId == RenewDecoder.TEMPLATE_ID
-                ? List.of(SequencerAnswers.renewed(20_000, 2))
-                : List.of(SequencerAnswers.granted(20_000));
+                ? List.of(SequencerResponses.renewed(20_000, 2))
+                : List.of(SequencerResponses.granted(20_000));
         final AtomicReference<RuntimeException> refused = new AtomicReference<>();
         final AtomicReference<PendingLease> offered = new AtomicReference<>();
         final Told told = new Told() {
@@ -114,7 +114,7 @@ class ClientThreadTest {
                 offered.get().cancel();
             }
         };
-        final Grant grant = new Grant("orders", SequencerAnswers.TOKEN, client.clientId(), 20_000, 1);
+        final Grant grant = new Grant("orders", SequencerResponses.TOKEN, client.clientId(), 20_000, 1);
         client.keep(new Lease(grant, 20_000, System.nanoTime()), told);
         Await.until(() -> {
             client.poll();
@@ -129,7 +129,7 @@ class ClientThreadTest {
 
     @Test
     void anInvokerDrivesIt() {
-        sequencer.law = templateId -> List.of(SequencerAnswers.granted(20_000));
+        sequencer.law = templateId -> List.of(SequencerResponses.granted(20_000));
         final PendingLease pending = client.offerAcquire("orders", TTL, Duration.ZERO);
         final AgentInvoker invoker = new AgentInvoker(error -> fail(error), null, client.agent());
         invoker.start();
@@ -137,7 +137,7 @@ class ClientThreadTest {
             invoker.invoke();
             return pending.isDone();
         });
-        assertEquals(SequencerAnswers.TOKEN, pending.lease().token());
+        assertEquals(SequencerResponses.TOKEN, pending.lease().token());
         invoker.close();
         assertThrows(IllegalStateException.class, () -> client.describe("orders"), "its end closes the client");
         assertEquals(0, client.poll());
@@ -145,7 +145,7 @@ class ClientThreadTest {
 
     @Test
     void aRunnerDrivesItTogetherWithItsUser() throws InterruptedException {
-        sequencer.law = templateId -> List.of(SequencerAnswers.granted(20_000));
+        sequencer.law = templateId -> List.of(SequencerResponses.granted(20_000));
         final CountDownLatch done = new CountDownLatch(1);
         final AtomicInteger errors = new AtomicInteger();
         final Agent user = new Agent() {

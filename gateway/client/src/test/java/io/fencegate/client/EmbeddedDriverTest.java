@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.MediaDriver;
-import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.testsupport.Await;
+import io.fencegate.transport.wakeup.DriverAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

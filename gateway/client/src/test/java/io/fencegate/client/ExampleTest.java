@@ -95,7 +95,7 @@ class ExampleTest {
             scripted.law = templateId -> List.of(
                     templateId == AcquireDecoder.TEMPLATE_ID
                             ? ExampleTest::granted
-                            : SequencerAnswers.renewed(20_000, 1));
+                            : SequencerResponses.renewed(20_000, 1));
             final ClientConfig config =
                     ClientConfig.of(driver.aeronDirectoryName()).withSequencer(scripted.ingressEndpoints());
             final ByteArrayOutputStream bytes = new ByteArrayOutputStream();

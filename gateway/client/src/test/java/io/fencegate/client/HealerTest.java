@@ -1,15 +1,15 @@
 package io.fencegate.client;
 
-import static io.fencegate.client.SequencerAnswers.OTHER;
-import static io.fencegate.client.SequencerAnswers.OTHER_CLIENT;
-import static io.fencegate.client.SequencerAnswers.TOKEN;
-import static io.fencegate.client.SequencerAnswers.described;
-import static io.fencegate.client.SequencerAnswers.describedAsOwn;
-import static io.fencegate.client.SequencerAnswers.floorKept;
-import static io.fencegate.client.SequencerAnswers.floorRaised;
-import static io.fencegate.client.SequencerAnswers.granted;
-import static io.fencegate.client.SequencerAnswers.refused;
-import static io.fencegate.client.SequencerAnswers.released;
+import static io.fencegate.client.SequencerResponses.OTHER;
+import static io.fencegate.client.SequencerResponses.OTHER_CLIENT;
+import static io.fencegate.client.SequencerResponses.TOKEN;
+import static io.fencegate.client.SequencerResponses.described;
+import static io.fencegate.client.SequencerResponses.describedAsOwn;
+import static io.fencegate.client.SequencerResponses.floorKept;
+import static io.fencegate.client.SequencerResponses.floorRaised;
+import static io.fencegate.client.SequencerResponses.granted;
+import static io.fencegate.client.SequencerResponses.refused;
+import static io.fencegate.client.SequencerResponses.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -117,7 +117,7 @@ class HealerTest {
                 commands.stream().map(HealerTest::templateId).toList());
         assertEquals(
                 List.of(GRANT.clientId(), GRANT.clientId(), GRANT.clientId(), holder),
-                commands.stream().map(SequencerAnswers::clientId).toList());
+                commands.stream().map(SequencerResponses::clientId).toList());
         final RaiseFloorDecoder raise = raiseFloor(commands.get(1));
         assertEquals(PROOF, raise.proof());
         assertEquals(FENCE, raise.token());
@@ -188,7 +188,7 @@ class HealerTest {
         assertEquals(OTHER, client.describe("orders").token());
         assertEquals(
                 List.of(client.clientId()),
-                sequencer.commands.stream().map(SequencerAnswers::clientId).toList());
+                sequencer.commands.stream().map(SequencerResponses::clientId).toList());
     }
 
     @Test

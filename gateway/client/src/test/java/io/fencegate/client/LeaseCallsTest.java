@@ -344,7 +344,7 @@ class LeaseCallsTest {
         assertFalse(Thread.currentThread().isInterrupted());
     }
 
-    private static ScriptedSequencer.Answer granted(final long remainingMs) {
+    private static ScriptedSequencer.Response granted(final long remainingMs) {
         return (command, answer) ->
                 encodeGranted(answer, acquire(command).clientId(), requestId(command), TOKEN, remainingMs);
     }
@@ -367,7 +367,7 @@ class LeaseCallsTest {
         return MessageHeaderEncoder.ENCODED_LENGTH + granted.encodedLength();
     }
 
-    private static ScriptedSequencer.Answer queued(final int place) {
+    private static ScriptedSequencer.Response queued(final int place) {
         return (command, answer) -> {
             final QueuedEncoder queued = new QueuedEncoder()
                     .wrapAndApplyHeader(answer, 0, new MessageHeaderEncoder())
@@ -378,7 +378,7 @@ class LeaseCallsTest {
         };
     }
 
-    private static ScriptedSequencer.Answer renewed() {
+    private static ScriptedSequencer.Response renewed() {
         return (command, answer) -> {
             final RenewedEncoder renewed = new RenewedEncoder()
                     .wrapAndApplyHeader(answer, 0, new MessageHeaderEncoder())
@@ -392,7 +392,7 @@ class LeaseCallsTest {
         };
     }
 
-    private static ScriptedSequencer.Answer refused(final LeaseVerdict verdict, final long currentToken) {
+    private static ScriptedSequencer.Response refused(final LeaseVerdict verdict, final long currentToken) {
         return (command, answer) -> {
             final LeaseRefusedEncoder refused = new LeaseRefusedEncoder()
                     .wrapAndApplyHeader(answer, 0, new MessageHeaderEncoder())

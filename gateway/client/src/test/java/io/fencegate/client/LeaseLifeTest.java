@@ -1,18 +1,18 @@
 package io.fencegate.client;
 
-import static io.fencegate.client.SequencerAnswers.OTHER;
-import static io.fencegate.client.SequencerAnswers.OTHER_CLIENT;
-import static io.fencegate.client.SequencerAnswers.TOKEN;
-import static io.fencegate.client.SequencerAnswers.cancelled;
-import static io.fencegate.client.SequencerAnswers.described;
-import static io.fencegate.client.SequencerAnswers.event;
-import static io.fencegate.client.SequencerAnswers.granted;
-import static io.fencegate.client.SequencerAnswers.queued;
-import static io.fencegate.client.SequencerAnswers.refused;
-import static io.fencegate.client.SequencerAnswers.released;
-import static io.fencegate.client.SequencerAnswers.renewed;
-import static io.fencegate.client.SequencerAnswers.revoked;
-import static io.fencegate.client.SequencerAnswers.watching;
+import static io.fencegate.client.SequencerResponses.OTHER;
+import static io.fencegate.client.SequencerResponses.OTHER_CLIENT;
+import static io.fencegate.client.SequencerResponses.TOKEN;
+import static io.fencegate.client.SequencerResponses.cancelled;
+import static io.fencegate.client.SequencerResponses.described;
+import static io.fencegate.client.SequencerResponses.event;
+import static io.fencegate.client.SequencerResponses.granted;
+import static io.fencegate.client.SequencerResponses.queued;
+import static io.fencegate.client.SequencerResponses.refused;
+import static io.fencegate.client.SequencerResponses.released;
+import static io.fencegate.client.SequencerResponses.renewed;
+import static io.fencegate.client.SequencerResponses.revoked;
+import static io.fencegate.client.SequencerResponses.watching;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -102,7 +102,7 @@ class LeaseLifeTest {
     }
 
     /** A sequencer that knows this client's lease, and its watch. */
-    private static IntFunction<List<ScriptedSequencer.Answer>> holding(final long ttlMs, final long revision) {
+    private static IntFunction<List<ScriptedSequencer.Response>> holding(final long ttlMs, final long revision) {
         return templateId -> switch (templateId) {
             case AcquireDecoder.TEMPLATE_ID -> List.of(queued(1));
             case RenewDecoder.TEMPLATE_ID -> List.of(renewed(ttlMs, revision));
@@ -285,7 +285,7 @@ class LeaseLifeTest {
     void aListenerThatAlwaysThrowsHoldsUpNothing() {
         final int events = 40;
         final AtomicBoolean areSent = new AtomicBoolean();
-        final List<ScriptedSequencer.Answer> answers = new ArrayList<>(List.of(watching(0)));
+        final List<ScriptedSequencer.Response> answers = new ArrayList<>(List.of(watching(0)));
         for (int revision = 1; revision <= events; revision++) {
             answers.add(event(revision));
         }

@@ -1,10 +1,10 @@
 package io.fencegate.client;
 
-import static io.fencegate.client.SequencerAnswers.describedAsOwn;
-import static io.fencegate.client.SequencerAnswers.granted;
-import static io.fencegate.client.SequencerAnswers.released;
-import static io.fencegate.client.SequencerAnswers.renewed;
-import static io.fencegate.client.SequencerAnswers.revoked;
+import static io.fencegate.client.SequencerResponses.describedAsOwn;
+import static io.fencegate.client.SequencerResponses.granted;
+import static io.fencegate.client.SequencerResponses.released;
+import static io.fencegate.client.SequencerResponses.renewed;
+import static io.fencegate.client.SequencerResponses.revoked;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -172,7 +172,7 @@ class LeaseOwnershipTest {
 
     private long count(final int templateId) {
         return sequencer.commands.stream()
-                .filter(command -> SequencerAnswers.clientId(command) == client.clientId())
+                .filter(command -> SequencerResponses.clientId(command) == client.clientId())
                 .filter(command -> new MessageHeaderDecoder().wrap(command, 0).templateId() == templateId)
                 .count();
     }
@@ -183,14 +183,14 @@ class LeaseOwnershipTest {
         }
     }
 
-    private static List<ScriptedSequencer.Answer> agree(final int templateId) {
+    private static List<ScriptedSequencer.Response> agree(final int templateId) {
         return List.of(
                 switch (templateId) {
                     case AcquireDecoder.TEMPLATE_ID -> granted(TTL.toMillis());
                     case RenewDecoder.TEMPLATE_ID -> renewed(TTL.toMillis(), 1);
                     case ReleaseDecoder.TEMPLATE_ID -> released();
                     case RevokeDecoder.TEMPLATE_ID -> revoked();
-                    default -> describedAsOwn(SequencerAnswers.TOKEN);
+                    default -> describedAsOwn(SequencerResponses.TOKEN);
                 });
     }
 }

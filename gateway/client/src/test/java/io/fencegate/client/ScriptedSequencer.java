@@ -44,10 +44,10 @@ final class ScriptedSequencer implements ClusteredService, AutoCloseable {
     final Queue<UnsafeBuffer> commands = new ConcurrentLinkedQueue<>();
 
     /** What the next commands are answered: each entry answers one command, with nothing if it is empty. */
-    final Queue<List<Answer>> script = new ConcurrentLinkedQueue<>();
+    final Queue<List<Response>> script = new ConcurrentLinkedQueue<>();
 
     /** What any other command is answered, by its template. */
-    volatile IntFunction<List<Answer>> law = templateId -> List.of();
+    volatile IntFunction<List<Response>> law = templateId -> List.of();
 
     /** Whether the next command ends its session instead of being answered. */
     final AtomicBoolean closeNextSession = new AtomicBoolean();
@@ -62,7 +62,7 @@ final class ScriptedSequencer implements ClusteredService, AutoCloseable {
     private long resetMs;
 
     /** Writes an answer to a command into a buffer and returns its length. */
-    interface Answer {
+    interface Response {
         int encode(UnsafeBuffer command, UnsafeBuffer answer);
     }
 
@@ -151,7 +151,7 @@ final class ScriptedSequencer implements ClusteredService, AutoCloseable {
         final UnsafeBuffer command = new UnsafeBuffer(bytes);
         if (header.templateId() == IdentifyDecoder.TEMPLATE_ID || header.templateId() == DetachDecoder.TEMPLATE_ID) {
             // Refused as by the first release, which must not disturb any call.
-            send(session, command, List.of(SequencerAnswers.refused(LeaseVerdict.MALFORMED, LeaseEnd.UNKNOWN)));
+            send(session, command, List.of(SequencerResponses.refused(LeaseVerdict.MALFORMED, LeaseEnd.UNKNOWN)));
             return;
         }
         commands.add(command);
@@ -159,12 +159,12 @@ final class ScriptedSequencer implements ClusteredService, AutoCloseable {
             session.close();
             return;
         }
-        final List<Answer> scripted = script.poll();
+        final List<Response> scripted = script.poll();
         send(session, command, scripted == null ? law.apply(header.templateId()) : scripted);
     }
 
-    private void send(final ClientSession session, final UnsafeBuffer command, final List<Answer> answers) {
-        for (final Answer answer : answers) {
+    private void send(final ClientSession session, final UnsafeBuffer command, final List<Response> answers) {
+        for (final Response answer : answers) {
             final int answerLength = answer.encode(command, buffer);
             long result = session.offer(buffer, 0, answerLength);
             for (int i = 0; i < 1_000 && result < 0; i++) {

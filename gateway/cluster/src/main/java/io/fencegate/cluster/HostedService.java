@@ -6,8 +6,8 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.security.AuthenticatorSupplier;
 import io.fencegate.cluster.maintenance.ServiceHooks;
 import io.fencegate.cluster.maintenance.ServiceProgress;
-import io.fencegate.codecs.idle.ParkSignal;
-import io.fencegate.codecs.idle.WakeSignal;
+import io.fencegate.transport.idle.ParkSignal;
+import io.fencegate.transport.idle.WakeSignal;
 
 /** The service that a {@link ClusterNode} runs. Unless a method declared here says otherwise, the node calls it at most once. */
 public interface HostedService extends ServiceHooks {

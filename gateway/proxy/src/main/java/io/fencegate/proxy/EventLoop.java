@@ -1,13 +1,13 @@
 package io.fencegate.proxy;
 
 import io.fencegate.client.relay.Topology;
-import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.connection.Connections;
 import io.fencegate.proxy.metrics.ProxyCounters;
 import io.fencegate.proxy.relay.GradualClose;
 import io.fencegate.proxy.relay.Relays;
 import io.fencegate.transport.driver.DriverPoller;
+import io.fencegate.transport.wakeup.LocalDriver;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;

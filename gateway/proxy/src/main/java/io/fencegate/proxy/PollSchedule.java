@@ -1,9 +1,9 @@
 package io.fencegate.proxy;
 
-import io.fencegate.codecs.idle.SpinPhase;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.relay.Relays;
 import io.fencegate.transport.driver.DriverPoller;
+import io.fencegate.transport.idle.SpinPhase;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 

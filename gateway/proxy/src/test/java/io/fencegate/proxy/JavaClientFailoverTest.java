@@ -21,7 +21,7 @@ import io.fencegate.client.relay.RelayStream;
 import io.fencegate.client.relay.StreamKind;
 import io.fencegate.harness.TcpForwarder;
 import io.fencegate.proxy.metrics.ProxyCounter;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testsupport.Await;
 import java.lang.management.ManagementFactory;
@@ -131,7 +131,7 @@ class JavaClientFailoverTest {
         Await.until(() -> {
             final long nowNs = System.nanoTime();
             final long cpuNs = loops.stream()
-                    .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()))
+                    .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId()))
                     .sum();
             if (usedNs.getAndSet(cpuNs) != cpuNs) {
                 sinceNs.set(nowNs);

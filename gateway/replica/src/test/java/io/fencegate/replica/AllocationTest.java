@@ -32,7 +32,7 @@ class AllocationTest {
             final FencedWriter writer = client.open(grant("orders", 1));
             final long[] threads = Thread.getAllStackTraces().keySet().stream()
                     .filter(thread -> thread.getName().matches("gw-\\d-service"))
-                    .mapToLong(Thread::getId)
+                    .mapToLong(Thread::threadId)
                     .toArray();
             assertEquals(GatewayTestCluster.MEMBERS, threads.length);
 

@@ -2,9 +2,9 @@ package io.fencegate.sequencer;
 
 import io.aeron.CommonContext;
 import io.aeron.cluster.service.ClientSession;
-import io.fencegate.codecs.wakeup.DoorbellAddress;
-import io.fencegate.codecs.wakeup.DoorbellRinger;
 import io.fencegate.sequencer.service.WaiterListener;
+import io.fencegate.transport.wakeup.DoorbellAddress;
+import io.fencegate.transport.wakeup.DoorbellRinger;
 import org.agrona.CloseHelper;
 import org.agrona.collections.Long2ObjectHashMap;
 

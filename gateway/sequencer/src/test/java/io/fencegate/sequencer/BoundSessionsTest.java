@@ -95,7 +95,7 @@ class BoundSessionsTest {
 
     private void assertFree(final TestClient client) {
         final long id = ++requestId;
-        final TestClient.Answer lease = client.insist(client.commands.describe(id, id, "orders"), id);
+        final TestClient.Response lease = client.insist(client.commands.describe(id, id, "orders"), id);
         assertEquals("Described", lease.kind());
         assertEquals(0, lease.holder());
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.ConsensusModule;
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestNetwork;
@@ -65,7 +65,7 @@ class FalseCommitTest {
         assertTrue(
                 cluster.member(leader).counters().positionApplied() < TAIL_MESSAGES * GARBAGE.length,
                 "the old leader's tail was replicated");
-        final List<Answer> received = new ArrayList<>();
+        final List<Response> received = new ArrayList<>();
         client.tell(received::add);
 
         network.drop(cluster.aeronDirectory(follower), LOG_STREAM);
@@ -88,7 +88,7 @@ class FalseCommitTest {
                 received.stream().filter(answer -> answer.requestId() == 3).toList());
 
         client.dropSession();
-        final Answer bob = client.insist(client.commands.acquire(BOB, 4, TTL_MS, 0, "orders"), 4);
+        final Response bob = client.insist(client.commands.acquire(BOB, 4, TTL_MS, 0, "orders"), 4);
         assertEquals("Granted", bob.kind(), "only the muted leader had the first grant");
 
         network.unmute();
@@ -103,7 +103,7 @@ class FalseCommitTest {
     @Tag("full")
     void aDivergedLeaderReseedsAndTheHealthyNodesKeepTheirLogs() {
         start(SequencerTestCluster.TIMINGS);
-        final Answer before = client.insist(client.commands.acquire(ANN, 1, TTL_MS, 0, "before"), 1);
+        final Response before = client.insist(client.commands.acquire(ANN, 1, TTL_MS, 0, "before"), 1);
         assertEquals("Granted", before.kind());
         cluster.awaitReady();
         final int oldLeader = cluster.awaitLeader();
@@ -112,7 +112,7 @@ class FalseCommitTest {
         electDiverged(oldLeader, diverged, healthy);
 
         // One against one decides nothing, although Aeron commits.
-        final List<Answer> received = new ArrayList<>();
+        final List<Response> received = new ArrayList<>();
         client.tell(received::add);
         client.send(client.commands.acquire(BOB, 2, TTL_MS, 0, "undecided"));
         await(
@@ -126,14 +126,14 @@ class FalseCommitTest {
         assertEquals(List.of(), received);
 
         client.dropSession();
-        final Answer after = client.insist(client.commands.acquire(BOB, 3, TTL_MS, 0, "after"), 3);
+        final Response after = client.insist(client.commands.acquire(BOB, 3, TTL_MS, 0, "after"), 3);
         assertTrue(after.token() > before.token(), after::toString);
 
         // The reseeded node now has to confirm, or to lead.
         cluster.awaitReady();
         cluster.stop(cluster.awaitLeader(List.of(oldLeader, healthy)));
         client.dropSession();
-        final Answer last = client.insist(client.commands.acquire(BOB, 4, TTL_MS, 0, "last"), 4);
+        final Response last = client.insist(client.commands.acquire(BOB, 4, TTL_MS, 0, "last"), 4);
         assertTrue(last.token() > after.token(), last::toString);
         assertEquals(
                 before.token(),
@@ -147,7 +147,7 @@ class FalseCommitTest {
     @Tag("full")
     void aFollowerThatRestartsFromASnapshotDoesNotConfirmADivergedLeader() {
         start(LONG_TIMEOUT);
-        final Answer before = client.insist(client.commands.acquire(ANN, 1, TTL_MS, 0, "before"), 1);
+        final Response before = client.insist(client.commands.acquire(ANN, 1, TTL_MS, 0, "before"), 1);
         cluster.awaitReady();
         final int oldLeader = cluster.awaitLeader();
         final int diverged = cluster.runningBut(oldLeader).get(0);
@@ -165,7 +165,7 @@ class FalseCommitTest {
         await("a reseeding", () -> hasSetAside(diverged) || hasSetAside(oldLeader) || hasSetAside(healthy));
         assertFalse(hasSetAside(oldLeader) || hasSetAside(healthy), "a healthy node gave up its log");
         client.dropSession();
-        final Answer after = client.insist(client.commands.acquire(BOB, 3, TTL_MS, 0, "after"), 3);
+        final Response after = client.insist(client.commands.acquire(BOB, 3, TTL_MS, 0, "after"), 3);
         assertTrue(after.token() > before.token(), after::toString);
     }
 
@@ -177,12 +177,12 @@ class FalseCommitTest {
         cluster.awaitReady();
         final int leader = cluster.awaitLeader();
         final List<Integer> followers = cluster.runningBut(leader);
-        final Answer before = client.insist(client.commands.acquire(ANN, 2, TTL_MS, 0, "before"), 2);
+        final Response before = client.insist(client.commands.acquire(ANN, 2, TTL_MS, 0, "before"), 2);
         restartFromSnapshot(followers.get(0));
         cluster.awaitReady();
         cluster.stop(followers.get(1));
 
-        final Answer after = client.insist(client.commands.acquire(BOB, 3, TTL_MS, 0, "after"), 3);
+        final Response after = client.insist(client.commands.acquire(BOB, 3, TTL_MS, 0, "after"), 3);
         assertEquals(before.token() + 1, after.token(), "an election would have raised the token's term");
     }
 
@@ -242,7 +242,7 @@ class FalseCommitTest {
         return leader;
     }
 
-    private Answer describe(final long id) {
+    private Response describe(final long id) {
         return client.insist(client.commands.describe(ANN, id, "orders"), id);
     }
 

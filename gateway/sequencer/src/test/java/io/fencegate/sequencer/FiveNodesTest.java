@@ -3,7 +3,7 @@ package io.fencegate.sequencer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestNetwork;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class FiveNodesTest {
             network.isolate(cluster.aeronDirectory(dead));
             final long lostNs = System.nanoTime();
             cluster.stop(dead);
-            final Answer withoutTwo = acquire(client, "without-two");
+            final Response withoutTwo = acquire(client, "without-two");
             new Failover("five")
                     .tell("5 lost=2 leader=killed", SequencerTestCluster.TIMINGS, System.nanoTime() - lostNs);
             assertEquals("Granted", withoutTwo.kind());
@@ -51,7 +51,7 @@ class FiveNodesTest {
 
             final int lonely = cluster.awaitLeader(cluster.runningBut(deaf));
             final int third = cluster.runningBut(deaf, lonely).get(0);
-            final List<Answer> toldInVain = new ArrayList<>();
+            final List<Response> toldInVain = new ArrayList<>();
             network.isolate(cluster.aeronDirectory(third));
             client.tell(toldInVain::add);
             final long wantedId = ++request;
@@ -63,11 +63,12 @@ class FiveNodesTest {
             network.heal();
             cluster.start(dead);
             queue.leaderless(leaderlessNs, healedNs);
-            final Answer wanted = client.insist(client.commands.acquire(DAN, wantedId, TTL_MS, 0, "wanted"), wantedId);
+            final Response wanted =
+                    client.insist(client.commands.acquire(DAN, wantedId, TTL_MS, 0, "wanted"), wantedId);
             assertTrue(wanted.token() > withoutTwo.token(), wanted::toString);
             queue.check();
             queue.awaitExpiry();
-            final Answer bob = queue.release();
+            final Response bob = queue.release();
             assertTrue(bob.token() > wanted.token(), bob::toString);
             cluster.awaitAllApplied();
         }
@@ -93,7 +94,7 @@ class FiveNodesTest {
         return leaderlessNs;
     }
 
-    private Answer acquire(final TestClient client, final String name) {
+    private Response acquire(final TestClient client, final String name) {
         final long id = ++request;
         return client.insist(client.commands.acquire(DAN, id, TTL_MS, 0, name), id);
     }

@@ -3,7 +3,7 @@ package io.fencegate.sequencer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -25,8 +25,8 @@ final class HeldQueue {
     private static final long ROUNDING_MS = 2;
 
     private final TestClient client;
-    private final Answer ann;
-    private final Answer eve;
+    private final Response ann;
+    private final Response eve;
     private long request = 1000;
     private long askedNs;
     private long leaderlessNs;
@@ -56,7 +56,7 @@ final class HeldQueue {
     /** Ann's grant, both places in the queue, and what is left of Ann's lease, are as they should be. */
     void check() {
         final long againNs = System.nanoTime();
-        final Answer described = describe();
+        final Response described = describe();
         final long passedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNs - leaderlessNs);
         assertEquals(List.of(ANN, ann.token(), 2L), List.of(described.holder(), described.token(), (long)
                 described.place()));
@@ -68,39 +68,39 @@ final class HeldQueue {
         askedNs = againNs;
         leaderlessNs = 0;
         remainingMs = described.remainingMs();
-        final Answer again = acquire(ANN, TTL_MS, 0, "orders");
+        final Response again = acquire(ANN, TTL_MS, 0, "orders");
         assertEquals(List.of("Granted", ann.token(), ann.seal()), List.of(again.kind(), again.token(), again.seal()));
         assertEquals(2, acquire(CID, TTL_MS, TTL_MS, "orders").place());
         assertEquals(1, acquire(BOB, TTL_MS, TTL_MS, "orders").place());
     }
 
     /** Who holds what Ann held, asked by this client. */
-    Answer describe() {
+    Response describe() {
         request++;
         return client.insist(client.commands.describe(GUS, request, "orders"), request);
     }
 
     /** Eve's lease runs out by itself, and Fay is told of hers without asking. */
     void awaitExpiry() {
-        final Answer fay = client.await(a -> a.clientId() == FAY && a.kind().equals("Granted"));
+        final Response fay = client.await(a -> a.clientId() == FAY && a.kind().equals("Granted"));
         assertTrue(fay.token() > eve.token(), fay::toString);
     }
 
     /** Ann ends her lease, and Bob, who waits longer than Cid, is told of his without asking. */
-    Answer release() {
+    Response release() {
         request++;
-        final Answer released = client.insist(client.commands.release(ANN, request, ann.token(), "orders"), request);
+        final Response released = client.insist(client.commands.release(ANN, request, ann.token(), "orders"), request);
         assertEquals("Released", released.kind());
-        final Answer bob = client.await(a -> a.clientId() == BOB && a.kind().equals("Granted"));
+        final Response bob = client.await(a -> a.clientId() == BOB && a.kind().equals("Granted"));
         assertTrue(bob.token() > ann.token(), bob::toString);
-        final Answer described = describe();
+        final Response described = describe();
         assertEquals(List.of(BOB, bob.token(), 1L), List.of(described.holder(), described.token(), (long)
                 described.place()));
         return bob;
     }
 
     /** The first request of each client, also when it is repeated. */
-    private Answer acquire(final long clientId, final long ttlMs, final long waitMs, final String name) {
+    private Response acquire(final long clientId, final long ttlMs, final long waitMs, final String name) {
         client.forget(answer -> answer.clientId() == clientId && answer.requestId() == 1);
         return client.call(
                 client.commands.acquire(clientId, 1, ttlMs, waitMs, name),

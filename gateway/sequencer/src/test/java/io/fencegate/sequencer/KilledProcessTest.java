@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Jvm;
@@ -35,7 +35,7 @@ class KilledProcessTest {
         final Process process = start(member);
         try (TestClient client =
                 new TestClient(directory.resolve("client"), MemberEndpoints.ingressEndpoints(List.of(member)))) {
-            final Answer before = client.call(client.commands.acquire(ANN, 1, 60_000, 0, "orders"), 1);
+            final Response before = client.call(client.commands.acquire(ANN, 1, 60_000, 0, "orders"), 1);
             assertEquals("Granted", before.kind(), () -> output());
 
             process.destroyForcibly();
@@ -44,9 +44,9 @@ class KilledProcessTest {
 
             try (SequencerNode node =
                     SequencerNode.launch(config(directory, member), (id, reason, fact, cause) -> stops.add(fact))) {
-                final Answer repeat = client.call(client.commands.acquire(ANN, 1, 60_000, 0, "orders"), 1);
+                final Response repeat = client.call(client.commands.acquire(ANN, 1, 60_000, 0, "orders"), 1);
                 assertEquals(before.token(), repeat.token());
-                final Answer next = client.call(client.commands.acquire(ANN, 2, 60_000, 0, "invoices"), 2);
+                final Response next = client.call(client.commands.acquire(ANN, 2, 60_000, 0, "invoices"), 2);
                 assertTrue(next.token() > before.token(), next::toString);
                 assertEquals(0, node.errors());
             }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.NodeStateFile;
 import io.fencegate.core.grant.Token;
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
@@ -53,7 +53,7 @@ class LaterVoteTest {
         restartWithALaterVote();
         // The voter can be ready before the leader has learned of its vote.
         Await.until(() -> cluster.member(VOTER).leadershipTerm() > LATER_TERM);
-        final Answer grant = acquire(3);
+        final Response grant = acquire(3);
         assertTrue(Token.term(grant.token()) > LATER_TERM, grant::toString);
     }
 
@@ -137,8 +137,8 @@ class LaterVoteTest {
         }
     }
 
-    private Answer acquire(final long id) {
-        final Answer grant = client.insist(client.commands.acquire(ANN, id, 600_000, 0, "lease-" + id), id);
+    private Response acquire(final long id) {
+        final Response grant = client.insist(client.commands.acquire(ANN, id, 600_000, 0, "lease-" + id), id);
         assertEquals("Granted", grant.kind());
         return grant;
     }

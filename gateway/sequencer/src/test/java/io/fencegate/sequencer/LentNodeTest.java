@@ -3,10 +3,10 @@ package io.fencegate.sequencer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.codecs.wakeup.LocalDriver;
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.testsupport.Await;
 import io.fencegate.transport.driver.AgentLoan;
+import io.fencegate.transport.wakeup.LocalDriver;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -87,11 +87,11 @@ class LentNodeTest {
     }
 
     private void cycle() {
-        final Answer granted = client.insist(client.commands.acquire(CLIENT, ++request, TTL_MS, 0, "lent"), request);
+        final Response granted = client.insist(client.commands.acquire(CLIENT, ++request, TTL_MS, 0, "lent"), request);
         assertEquals("Granted", granted.kind());
         assertTrue(granted.token() > token);
         token = granted.token();
-        final Answer released = client.insist(client.commands.release(CLIENT, ++request, token, "lent"), request);
+        final Response released = client.insist(client.commands.release(CLIENT, ++request, token, "lent"), request);
         assertEquals("Released", released.kind());
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
@@ -47,9 +47,9 @@ class LogBudgetClusterTest {
     @Test
     void aNodeThatMissedTenBudgetsFillsNoDiskAndRejoinsByItself() {
         cluster.startAll();
-        final Answer before = acquire(1, "before");
+        final Response before = acquire(1, "before");
         missBudgets(10);
-        final Answer during = acquire(2, "during");
+        final Response during = acquire(2, "during");
         for (final int node : cluster.runningBut()) {
             Await.until(() -> logLength(node) <= 3 * BUDGET, () -> "logLength=" + logLength(node));
         }
@@ -137,8 +137,8 @@ class LogBudgetClusterTest {
         return Arrays.stream(segments).mapToLong(File::length).sum();
     }
 
-    private Answer acquire(final long id, final String name) {
-        final Answer grant = client.insist(client.commands.acquire(ANN, id, 600_000, 0, name), id);
+    private Response acquire(final long id, final String name) {
+        final Response grant = client.insist(client.commands.acquire(ANN, id, 600_000, 0, name), id);
         assertEquals("Granted", grant.kind());
         return grant;
     }

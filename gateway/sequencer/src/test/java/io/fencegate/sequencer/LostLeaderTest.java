@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.grant.Token;
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestNetwork;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ class LostLeaderTest {
             kill(network);
             deafen(network);
 
-            final Answer bob = queue.release();
+            final Response bob = queue.release();
             assertTrue(bob.token() > ledger.highestBut(bob.token()), bob::toString);
         }
     }
@@ -75,8 +75,8 @@ class LostLeaderTest {
     /** The leader and a client are alone: it says nothing to that client which the others do not know better. */
     private void cutOff(final TestNetwork network) {
         try (TestClient prisoner = new TestClient(directory.resolve("prisoner"), cluster.ingressEndpoints())) {
-            final Answer before = acquire(prisoner, "contested");
-            final List<Answer> toldToThePrisoner = new ArrayList<>();
+            final Response before = acquire(prisoner, "contested");
+            final List<Response> toldToThePrisoner = new ArrayList<>();
             prisoner.tell(ledger);
             prisoner.tell(toldToThePrisoner::add);
             final int old = cluster.awaitLeader();
@@ -89,7 +89,7 @@ class LostLeaderTest {
             queue.check();
             queue.awaitExpiry();
             release(before);
-            final Answer after = acquire(client, "contested");
+            final Response after = acquire(client, "contested");
             Await.until(() -> {
                 prisoner.mutter(prisoner.commands.describe(DAN, 1, "contested"));
                 return !cluster.member(old).isLeader();
@@ -145,7 +145,7 @@ class LostLeaderTest {
         final long[] leaderlessNs = {lostNs};
         final long id = ++request;
         final int length = client.commands.acquire(DAN, id, TTL_MS, 0, "next-to-" + id);
-        final Answer granted = Await.value(
+        final Response granted = Await.value(
                 () -> {
                     final long nowNs = System.nanoTime();
                     if (others.stream().noneMatch(i -> cluster.member(i).isLeader())) {
@@ -161,14 +161,14 @@ class LostLeaderTest {
         return tookNs;
     }
 
-    private Answer acquire(final TestClient asking, final String name) {
+    private Response acquire(final TestClient asking, final String name) {
         final long id = ++request;
-        final Answer granted = asking.insist(asking.commands.acquire(DAN, id, TTL_MS, 0, name), id);
+        final Response granted = asking.insist(asking.commands.acquire(DAN, id, TTL_MS, 0, name), id);
         assertEquals("Granted", granted.kind());
         return granted;
     }
 
-    private void release(final Answer grant) {
+    private void release(final Response grant) {
         final long id = ++request;
         final int length =
                 client.commands.release(DAN, id, grant.token(), grant.names().get(0));

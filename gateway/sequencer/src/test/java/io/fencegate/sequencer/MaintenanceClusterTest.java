@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
 import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.counters.SequencerCountersDescriptor;
 import io.fencegate.sequencer.upkeep.Readiness;
@@ -48,7 +48,7 @@ class MaintenanceClusterTest {
     void aSnapshotIsTakenByItselfAndARestartUsesIt() {
         try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory, upkeep(128 << 10));
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
-            final Answer ann = acquire(client, ANN, ++request, "orders");
+            final Response ann = acquire(client, ANN, ++request, "orders");
             fillUntil(cluster, client, () -> all(cluster).allMatch(i -> snapshot(cluster, i) > 0));
             cluster.awaitAllApplied();
             final long malformed = malformed(cluster.member(0));
@@ -57,7 +57,7 @@ class MaintenanceClusterTest {
             client.dropSession();
             cluster.startAll();
 
-            final Answer repeat = acquire(client, ANN, ann.requestId(), "orders");
+            final Response repeat = acquire(client, ANN, ann.requestId(), "orders");
             assertEquals(ann.token(), repeat.token());
             assertTrue(malformed(cluster.member(0)) < malformed, "replayed everything: refusals=" + malformed);
             assertEquals(
@@ -69,7 +69,7 @@ class MaintenanceClusterTest {
     void theLogIsPurgedOnlyBelowWhatAllHaveAndAWipedNodeCopiesTheRestAndVotes() throws IOException {
         try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory, upkeep(SNAPSHOT_LENGTH));
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
-            final Answer ann = acquire(client, ANN, ++request, "orders");
+            final Response ann = acquire(client, ANN, ++request, "orders");
             final int follower = (cluster.awaitLeader() + 1) % 3;
             final int other = 3 - follower - cluster.awaitLeader();
             final Path early = backUp(cluster, follower);
@@ -109,7 +109,7 @@ class MaintenanceClusterTest {
 
             client.dropSession();
             cluster.stop(cluster.awaitLeader());
-            final Answer repeat = acquire(client, ANN, ann.requestId(), "orders");
+            final Response repeat = acquire(client, ANN, ann.requestId(), "orders");
             assertEquals(ann.token(), repeat.token());
             assertTrue(acquire(client, BOB, ++request, "invoices").token() > ann.token());
         }
@@ -120,7 +120,7 @@ class MaintenanceClusterTest {
     void aNodeWithoutALogElectsNobody() {
         try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
-            final Answer ann = acquire(client, ANN, ++request, "orders");
+            final Response ann = acquire(client, ANN, ++request, "orders");
             cluster.awaitReady();
             client.dropSession();
             cluster.stop(0);
@@ -151,7 +151,7 @@ class MaintenanceClusterTest {
         try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
             final long startNs = System.nanoTime();
-            final Answer ann = acquire(client, ANN, ++request, "orders");
+            final Response ann = acquire(client, ANN, ++request, "orders");
             cluster.awaitReady();
             for (int node = 0; node < 3; node++) {
                 cluster.stop(node);
@@ -162,7 +162,7 @@ class MaintenanceClusterTest {
                 cluster.awaitReady();
             }
 
-            final Answer repeat = acquire(client, ANN, ann.requestId(), "orders");
+            final Response repeat = acquire(client, ANN, ann.requestId(), "orders");
             final long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
             assertEquals(ann.token(), repeat.token());
             assertTrue(
@@ -293,7 +293,7 @@ class MaintenanceClusterTest {
         return new UpkeepConfig(snapshotLength, 1 << 20, 1000, 3000, 1000);
     }
 
-    private static Answer acquire(final TestClient client, final long clientId, final long id, final String name) {
+    private static Response acquire(final TestClient client, final long clientId, final long id, final String name) {
         return client.call(client.commands.acquire(clientId, id, TTL_MS, 0, name), id);
     }
 }

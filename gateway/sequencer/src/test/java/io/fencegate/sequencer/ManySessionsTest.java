@@ -31,17 +31,17 @@ class ManySessionsTest {
             for (int i = 0; i < SESSIONS; i++) {
                 Await.until(() -> tryOpenSession(aeron, cluster.ingressEndpoints()));
             }
-            final TestClient.Answer before = acquire(client, 1);
+            final TestClient.Response before = acquire(client, 1);
 
             cluster.stop(cluster.awaitLeader());
 
-            final TestClient.Answer after = acquire(client, 2);
+            final TestClient.Response after = acquire(client, 2);
             assertEquals("Granted", after.kind());
             assertTrue(after.token() > before.token(), after::toString);
         }
     }
 
-    private static TestClient.Answer acquire(final TestClient client, final long requestId) {
+    private static TestClient.Response acquire(final TestClient client, final long requestId) {
         return client.insist(
                 client.commands.acquire(CLIENT_ID, requestId, 60_000, 0, "resource" + requestId), requestId);
     }

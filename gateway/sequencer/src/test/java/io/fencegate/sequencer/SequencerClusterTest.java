@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ class SequencerClusterTest {
     void aClusterGoesOnInItsDirectoryOnOtherPorts() {
         final Path home = directory.resolve("cluster");
         final Path clientDirectory = directory.resolve("client");
-        final Answer before;
+        final Response before;
         try (SequencerCluster cluster = SequencerCluster.launch(3, home, SealKey.Source.of(), listener)) {
             assertTrue(cluster.awaitLeader(LEADER_TIMEOUT_MS));
             try (TestClient client = new TestClient(clientDirectory, cluster.ingressEndpoints())) {

@@ -9,7 +9,7 @@ import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.lease.command.LeaseLimits;
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.counters.SequencerCountersDescriptor;
 import io.fencegate.testsupport.Await;
@@ -56,7 +56,7 @@ class SingleNodeTest {
 
     @Test
     void aGrantBearsTheSealOfItsTokenClientAndResource() {
-        final Answer granted = acquire(ANN, "sealed", TTL_MS, 0);
+        final Response granted = acquire(ANN, "sealed", TTL_MS, 0);
 
         assertEquals("Granted", granted.kind());
         final byte[] name = "sealed".getBytes(StandardCharsets.UTF_8);
@@ -67,9 +67,9 @@ class SingleNodeTest {
     @Test
     void aRepeatedRequestGetsTheSameTokenAndAnotherContentIsRefused() {
         final long id = ++request;
-        final Answer first = client.call(client.commands.acquire(ANN, id, TTL_MS, 0, "repeated"), id);
-        final Answer repeat = client.call(client.commands.acquire(ANN, id, TTL_MS, 0, "repeated"), id);
-        final Answer other = client.call(client.commands.acquire(ANN, id, TTL_MS, 0, "other"), id);
+        final Response first = client.call(client.commands.acquire(ANN, id, TTL_MS, 0, "repeated"), id);
+        final Response repeat = client.call(client.commands.acquire(ANN, id, TTL_MS, 0, "repeated"), id);
+        final Response other = client.call(client.commands.acquire(ANN, id, TTL_MS, 0, "other"), id);
 
         assertEquals(first.token(), repeat.token());
         assertEquals(first.seal(), repeat.seal());
@@ -79,9 +79,9 @@ class SingleNodeTest {
 
     @Test
     void anotherClientIsDeniedOrQueuedAndGetsAHigherTokenAtTheRelease() {
-        final Answer ann = acquire(ANN, "shared", TTL_MS, 0);
-        final Answer denied = acquire(BOB, "shared", TTL_MS, 0);
-        final Answer queued = acquire(BOB, "shared", TTL_MS, 30_000);
+        final Response ann = acquire(ANN, "shared", TTL_MS, 0);
+        final Response denied = acquire(BOB, "shared", TTL_MS, 0);
+        final Response queued = acquire(BOB, "shared", TTL_MS, 30_000);
 
         assertEquals("Denied", denied.kind());
         assertEquals(ann.token(), denied.token());
@@ -89,8 +89,8 @@ class SingleNodeTest {
         assertEquals("Queued", queued.kind());
         assertEquals(1, queued.place());
 
-        final Answer released = client.call(client.commands.release(ANN, ++request, ann.token(), "shared"), request);
-        final Answer pushed = client.await(a -> a.requestId() == queued.requestId());
+        final Response released = client.call(client.commands.release(ANN, ++request, ann.token(), "shared"), request);
+        final Response pushed = client.await(a -> a.requestId() == queued.requestId());
 
         assertEquals("Released", released.kind());
         assertEquals("Granted", pushed.kind());
@@ -101,13 +101,13 @@ class SingleNodeTest {
 
     @Test
     void aLeaseThatRunsOutIsGrantedToTheWaiterAndItsHolderHasLostIt() {
-        final Answer ann = acquire(ANN, "expiring", 200, 0);
-        final Answer queued = acquire(BOB, "expiring", TTL_MS, 30_000);
+        final Response ann = acquire(ANN, "expiring", 200, 0);
+        final Response queued = acquire(BOB, "expiring", TTL_MS, 30_000);
         assertEquals("Queued", queued.kind());
 
-        final Answer pushed = client.await(a -> a.requestId() == queued.requestId());
-        final Answer late = client.call(client.commands.renew(ANN, ++request, ann.token(), 200, "expiring"), request);
-        final Answer kept =
+        final Response pushed = client.await(a -> a.requestId() == queued.requestId());
+        final Response late = client.call(client.commands.renew(ANN, ++request, ann.token(), 200, "expiring"), request);
+        final Response kept =
                 client.call(client.commands.renew(BOB, ++request, pushed.token(), TTL_MS, "expiring"), request);
 
         assertEquals("Granted", pushed.kind());
@@ -122,17 +122,17 @@ class SingleNodeTest {
     @Test
     void aWaitThatRunsOutIsTold() {
         acquire(ANN, "held", TTL_MS, 0);
-        final Answer queued = acquire(BOB, "held", TTL_MS, 100);
+        final Response queued = acquire(BOB, "held", TTL_MS, 100);
         assertEquals("Queued", queued.kind());
 
-        final Answer over = client.await(a -> a.requestId() == queued.requestId());
+        final Response over = client.await(a -> a.requestId() == queued.requestId());
 
         assertEquals(LeaseVerdict.WAIT_TIMED_OUT, over.verdict());
     }
 
     @Test
     void aWaiterWhoseSessionBrokeHearsItsGrantWhenItAsksAgain() {
-        final Answer ann = acquire(ANN, "broken-session", TTL_MS, 0);
+        final Response ann = acquire(ANN, "broken-session", TTL_MS, 0);
         final long id = ++request;
         assertEquals(
                 "Queued",
@@ -141,7 +141,7 @@ class SingleNodeTest {
         client.dropSession();
         client.call(client.commands.release(ANN, ++request, ann.token(), "broken-session"), request);
 
-        final Answer granted = client.call(
+        final Response granted = client.call(
                 client.commands.acquire(BOB, id, TTL_MS, 30_000, "broken-session"),
                 a -> a.kind().equals("Granted"));
 
@@ -159,7 +159,7 @@ class SingleNodeTest {
 
         final List<String> names = new ArrayList<>();
         int pages = 0;
-        Answer page;
+        Response page;
         do {
             final String after = names.isEmpty() ? "" : names.get(names.size() - 1);
             page = client.call(client.commands.list(BOB, ++request, "list/", after), request);
@@ -186,14 +186,15 @@ class SingleNodeTest {
 
     @Test
     void aWaitIsCancelledALeaseIsRevokedAndDescribed() {
-        final Answer ann = acquire(ANN, "revoked", TTL_MS, 0);
-        final Answer queued = acquire(BOB, "revoked", TTL_MS, 30_000);
+        final Response ann = acquire(ANN, "revoked", TTL_MS, 0);
+        final Response queued = acquire(BOB, "revoked", TTL_MS, 30_000);
         final long cancel = ++request;
-        final Answer cancelled =
+        final Response cancelled =
                 client.call(client.commands.cancelWait(BOB, cancel, queued.requestId(), "revoked"), cancel);
-        final Answer described = client.call(client.commands.describe(BOB, ++request, "revoked"), request);
-        final Answer revoked = client.call(client.commands.revoke(BOB, ++request, ann.token(), "revoked"), request);
-        final Answer lost = client.call(client.commands.renew(ANN, ++request, ann.token(), TTL_MS, "revoked"), request);
+        final Response described = client.call(client.commands.describe(BOB, ++request, "revoked"), request);
+        final Response revoked = client.call(client.commands.revoke(BOB, ++request, ann.token(), "revoked"), request);
+        final Response lost =
+                client.call(client.commands.renew(ANN, ++request, ann.token(), TTL_MS, "revoked"), request);
 
         assertEquals("WaitCancelled", cancelled.kind());
         assertEquals(
@@ -224,12 +225,12 @@ class SingleNodeTest {
             });
             assertEquals("Granted", acquire(ANN, "after-the-flood", TTL_MS, 0).kind());
 
-            final Answer dropped = watcher.await(a -> a.kind().equals("WatchDropped"));
-            final Answer again = watcher.call(
+            final Response dropped = watcher.await(a -> a.kind().equals("WatchDropped"));
+            final Response again = watcher.call(
                     watcher.commands.watch(BOB, 1, "flood/"), a -> a.kind().equals("Watching"));
 
             assertTrue(again.revision() > dropped.revision() && dropped.revision() > 0, dropped::toString);
-            final Answer unwatched = watcher.call(
+            final Response unwatched = watcher.call(
                     watcher.commands.unwatch(BOB, 2, 1), a -> a.kind().equals("Unwatched"));
             assertEquals(BOB, unwatched.clientId());
         }
@@ -274,15 +275,15 @@ class SingleNodeTest {
             random.nextBytes(garbage);
             client.send(client.bytes(garbage));
         }
-        final Answer refused = client.await(a -> a.verdict() == LeaseVerdict.MALFORMED);
-        final Answer granted = acquire(ANN, "after-garbage", TTL_MS, 0);
+        final Response refused = client.await(a -> a.verdict() == LeaseVerdict.MALFORMED);
+        final Response granted = acquire(ANN, "after-garbage", TTL_MS, 0);
 
         assertEquals(0, refused.requestId());
         assertEquals("Granted", granted.kind());
         assertEquals(before + 60, cluster.member(0).counters().refusals(LeaseVerdict.MALFORMED));
     }
 
-    private static Answer acquire(final long clientId, final String name, final long ttlMs, final long waitMs) {
+    private static Response acquire(final long clientId, final String name, final long ttlMs, final long waitMs) {
         final long id = ++request;
         return client.call(client.commands.acquire(clientId, id, ttlMs, waitMs, name), id);
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
@@ -102,7 +102,7 @@ class SnapshotRestartTest {
     private long acquire() {
         final long id = ++requestId;
         client.dropSession();
-        final Answer grant = client.insist(client.commands.acquire(ANN, id, TTL_MS, 0, "name-" + id), id);
+        final Response grant = client.insist(client.commands.acquire(ANN, id, TTL_MS, 0, "name-" + id), id);
         assertEquals("Granted", grant.kind());
         return grant.token();
     }

@@ -45,7 +45,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class TestClient implements AutoCloseable, EgressListener {
     /** An answer with the fields that tests look at; those that it does not have are 0. */
-    record Answer(
+    record Response(
             String kind,
             long clientId,
             long requestId,
@@ -79,8 +79,8 @@ final class TestClient implements AutoCloseable, EgressListener {
     private static final long RESEND_SOON_MS = 50;
 
     private final MediaDriver driver;
-    private final List<Consumer<Answer>> listeners = new ArrayList<>();
-    private final Deque<Answer> answers = new ArrayDeque<>();
+    private final List<Consumer<Response>> listeners = new ArrayList<>();
+    private final Deque<Response> answers = new ArrayDeque<>();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[8192]);
 
     /** Encodes what is said next. */
@@ -133,30 +133,30 @@ final class TestClient implements AutoCloseable, EgressListener {
     }
 
     /** Sends the encoded command until the answer to this request comes, as a client does. */
-    Answer call(final int length, final long requestId) {
+    Response call(final int length, final long requestId) {
         return call(length, answer -> answer.requestId == requestId);
     }
 
-    Answer call(final int length, final Predicate<Answer> wanted) {
+    Response call(final int length, final Predicate<Response> wanted) {
         return call(length, wanted, RESEND_MS);
     }
 
     /** The same, without patience: the answer comes as soon as there is somebody to give it. */
-    Answer insist(final int length, final long requestId) {
+    Response insist(final int length, final long requestId) {
         return call(length, answer -> answer.requestId == requestId, RESEND_SOON_MS);
     }
 
-    private Answer call(final int length, final Predicate<Answer> wanted, final long resendMs) {
+    private Response call(final int length, final Predicate<Response> wanted, final long resendMs) {
         resendNs = System.nanoTime();
         return Await.value(() -> ask(length, wanted, resendMs), () -> "answers=" + answers);
     }
 
     /** One round of insisting. Returns null as long as there is no answer. */
-    Answer tryInsist(final int length, final long requestId) {
+    Response tryInsist(final int length, final long requestId) {
         return ask(length, answer -> answer.requestId == requestId, RESEND_SOON_MS);
     }
 
-    private Answer ask(final int length, final Predicate<Answer> wanted, final long resendMs) {
+    private Response ask(final int length, final Predicate<Response> wanted, final long resendMs) {
         if (System.nanoTime() - resendNs >= 0 && tryOffer(length)) {
             resendNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(resendMs);
         }
@@ -173,7 +173,7 @@ final class TestClient implements AutoCloseable, EgressListener {
     }
 
     /** Waits for an answer that comes by itself. */
-    Answer await(final Predicate<Answer> wanted) {
+    Response await(final Predicate<Response> wanted) {
         return Await.value(
                 () -> {
                     poll();
@@ -202,12 +202,12 @@ final class TestClient implements AutoCloseable, EgressListener {
     }
 
     /** Throws away what was heard and not taken yet. */
-    void forget(final Predicate<Answer> unwanted) {
+    void forget(final Predicate<Response> unwanted) {
         answers.removeIf(unwanted);
     }
 
     /** Tells every answer that comes from now on, once. */
-    void tell(final Consumer<Answer> listener) {
+    void tell(final Consumer<Response> listener) {
         listeners.add(listener);
     }
 
@@ -229,7 +229,7 @@ final class TestClient implements AutoCloseable, EgressListener {
             resendNs = System.nanoTime();
             return;
         }
-        final Answer answer = switch (headerIn.templateId()) {
+        final Response answer = switch (headerIn.templateId()) {
             case GrantedDecoder.TEMPLATE_ID -> granted(in, offset);
             case QueuedDecoder.TEMPLATE_ID -> queued(in, offset);
             case DeniedDecoder.TEMPLATE_ID -> denied(in, offset);
@@ -302,8 +302,8 @@ final class TestClient implements AutoCloseable, EgressListener {
         }
     }
 
-    private Answer take(final Predicate<Answer> wanted) {
-        for (final Answer answer : answers) {
+    private Response take(final Predicate<Response> wanted) {
+        for (final Response answer : answers) {
             if (wanted.test(answer)) {
                 answers.remove(answer);
                 return answer;
@@ -312,9 +312,9 @@ final class TestClient implements AutoCloseable, EgressListener {
         return null;
     }
 
-    private Answer granted(final DirectBuffer in, final int offset) {
+    private Response granted(final DirectBuffer in, final int offset) {
         final GrantedDecoder d = new GrantedDecoder().wrapAndApplyHeader(in, offset, headerIn);
-        return new Answer(
+        return new Response(
                 "Granted",
                 d.clientId(),
                 d.requestId(),
@@ -328,15 +328,15 @@ final class TestClient implements AutoCloseable, EgressListener {
                 Lease.NONE);
     }
 
-    private Answer queued(final DirectBuffer in, final int offset) {
+    private Response queued(final DirectBuffer in, final int offset) {
         final QueuedDecoder d = new QueuedDecoder().wrapAndApplyHeader(in, offset, headerIn);
-        return new Answer(
+        return new Response(
                 "Queued", d.clientId(), d.requestId(), 0, 0, 0, null, d.place(), false, List.of(), Lease.NONE);
     }
 
-    private Answer denied(final DirectBuffer in, final int offset) {
+    private Response denied(final DirectBuffer in, final int offset) {
         final DeniedDecoder d = new DeniedDecoder().wrapAndApplyHeader(in, offset, headerIn);
-        return new Answer(
+        return new Response(
                 "Denied",
                 d.clientId(),
                 d.requestId(),
@@ -350,9 +350,9 @@ final class TestClient implements AutoCloseable, EgressListener {
                 Lease.NONE);
     }
 
-    private Answer renewed(final DirectBuffer in, final int offset) {
+    private Response renewed(final DirectBuffer in, final int offset) {
         final RenewedDecoder d = new RenewedDecoder().wrapAndApplyHeader(in, offset, headerIn);
-        return new Answer(
+        return new Response(
                 "Renewed",
                 d.clientId(),
                 d.requestId(),
@@ -366,15 +366,15 @@ final class TestClient implements AutoCloseable, EgressListener {
                 Lease.NONE);
     }
 
-    private Answer released(final DirectBuffer in, final int offset) {
+    private Response released(final DirectBuffer in, final int offset) {
         final ReleasedDecoder d = new ReleasedDecoder().wrapAndApplyHeader(in, offset, headerIn);
-        return new Answer(
+        return new Response(
                 "Released", d.clientId(), d.requestId(), d.token(), 0, 0, null, 0, false, List.of(), Lease.NONE);
     }
 
-    private Answer refused(final DirectBuffer in, final int offset) {
+    private Response refused(final DirectBuffer in, final int offset) {
         final LeaseRefusedDecoder d = new LeaseRefusedDecoder().wrapAndApplyHeader(in, offset, headerIn);
-        return new Answer(
+        return new Response(
                 "LeaseRefused",
                 d.clientId(),
                 d.requestId(),
@@ -388,7 +388,7 @@ final class TestClient implements AutoCloseable, EgressListener {
                 Lease.NONE);
     }
 
-    private Answer leases(final DirectBuffer in, final int offset) {
+    private Response leases(final DirectBuffer in, final int offset) {
         final LeasesDecoder d = new LeasesDecoder().wrapAndApplyHeader(in, offset, headerIn);
         final long requestId = d.requestId();
         final long clientId = d.clientId();
@@ -397,18 +397,19 @@ final class TestClient implements AutoCloseable, EgressListener {
         for (final LeasesDecoder.LeaseDecoder lease : d.lease()) {
             names.add(lease.resource());
         }
-        return new Answer("Leases", clientId, requestId, 0, 0, 0, null, 0, more, names, Lease.NONE);
+        return new Response("Leases", clientId, requestId, 0, 0, 0, null, 0, more, names, Lease.NONE);
     }
 
-    private Answer waitCancelled(final DirectBuffer in, final int offset) {
+    private Response waitCancelled(final DirectBuffer in, final int offset) {
         final WaitCancelledDecoder d = new WaitCancelledDecoder().wrapAndApplyHeader(in, offset, headerIn);
-        return new Answer("WaitCancelled", d.clientId(), d.requestId(), 0, 0, 0, null, 0, false, List.of(), Lease.NONE);
+        return new Response(
+                "WaitCancelled", d.clientId(), d.requestId(), 0, 0, 0, null, 0, false, List.of(), Lease.NONE);
     }
 
-    private Answer revoked(final DirectBuffer in, final int offset) {
+    private Response revoked(final DirectBuffer in, final int offset) {
         final RevokedDecoder d = new RevokedDecoder().wrapAndApplyHeader(in, offset, headerIn);
         final List<String> names = List.of(d.resource());
-        return new Answer(
+        return new Response(
                 "Revoked",
                 d.clientId(),
                 d.requestId(),
@@ -422,10 +423,10 @@ final class TestClient implements AutoCloseable, EgressListener {
                 new Lease(0, d.revokedHolder(), null));
     }
 
-    private Answer described(final DirectBuffer in, final int offset) {
+    private Response described(final DirectBuffer in, final int offset) {
         final DescribedDecoder d = new DescribedDecoder().wrapAndApplyHeader(in, offset, headerIn);
         final List<String> names = List.of(d.resource());
-        return new Answer(
+        return new Response(
                 "Described",
                 d.clientId(),
                 d.requestId(),
@@ -439,26 +440,26 @@ final class TestClient implements AutoCloseable, EgressListener {
                 new Lease(0, d.holder(), null));
     }
 
-    private Answer watching(final DirectBuffer in, final int offset) {
+    private Response watching(final DirectBuffer in, final int offset) {
         final WatchingDecoder d = new WatchingDecoder().wrapAndApplyHeader(in, offset, headerIn);
         return watch("Watching", d.clientId(), d.requestId(), d.revision());
     }
 
-    private Answer dropped(final DirectBuffer in, final int offset) {
+    private Response dropped(final DirectBuffer in, final int offset) {
         final WatchDroppedDecoder d = new WatchDroppedDecoder().wrapAndApplyHeader(in, offset, headerIn);
         return watch("WatchDropped", d.clientId(), d.watchRequestId(), d.revision());
     }
 
-    private Answer unwatched(final DirectBuffer in, final int offset) {
+    private Response unwatched(final DirectBuffer in, final int offset) {
         final UnwatchedDecoder d = new UnwatchedDecoder().wrapAndApplyHeader(in, offset, headerIn);
         return watch("Unwatched", d.clientId(), d.requestId(), 0);
     }
 
-    private Answer event(final DirectBuffer in, final int offset) {
+    private Response event(final DirectBuffer in, final int offset) {
         final LeaseEventDecoder d = new LeaseEventDecoder().wrapAndApplyHeader(in, offset, headerIn);
         final LeaseEventKind kind = LeaseEventKind.ofCode(d.kind());
         final List<String> names = List.of(d.resource());
-        return new Answer(
+        return new Response(
                 "LeaseEvent",
                 d.clientId(),
                 d.watchRequestId(),
@@ -472,7 +473,8 @@ final class TestClient implements AutoCloseable, EgressListener {
                 new Lease(d.revision(), d.holder(), kind));
     }
 
-    private static Answer watch(final String kind, final long clientId, final long requestId, final long revision) {
-        return new Answer(kind, clientId, requestId, 0, 0, 0, null, 0, false, List.of(), new Lease(revision, 0, null));
+    private static Response watch(final String kind, final long clientId, final long requestId, final long revision) {
+        return new Response(
+                kind, clientId, requestId, 0, 0, 0, null, 0, false, List.of(), new Lease(revision, 0, null));
     }
 }

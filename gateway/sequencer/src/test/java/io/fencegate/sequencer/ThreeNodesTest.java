@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.grant.LeaseEventKind;
 import io.fencegate.core.grant.Token;
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,10 +34,10 @@ class ThreeNodesTest {
             cluster.stop(dead);
 
             checkHeld(client, held);
-            final Answer fresh = acquire(client, CID, ++request, 0, "fresh");
+            final Response fresh = acquire(client, CID, ++request, 0, "fresh");
             assertEquals("Granted", fresh.kind());
             assertTrue(Token.term(fresh.token()) > Token.term(held.ann.token()), fresh::toString);
-            final Answer pushed = release(client, held);
+            final Response pushed = release(client, held);
             assertTrue(pushed.token() > fresh.token());
 
             cluster.start(dead);
@@ -68,14 +68,14 @@ class ThreeNodesTest {
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
             final Held held = hold(client);
             cluster.snapshot();
-            final Answer behind = acquire(client, CID, ++request, 0, "behind-the-snapshot");
+            final Response behind = acquire(client, CID, ++request, 0, "behind-the-snapshot");
 
             cluster.stopAll();
             client.dropSession();
             cluster.startAll();
 
             checkHeld(client, held);
-            final Answer repeat = acquire(client, CID, behind.requestId(), 0, "behind-the-snapshot");
+            final Response repeat = acquire(client, CID, behind.requestId(), 0, "behind-the-snapshot");
             assertEquals(behind.token(), repeat.token());
             release(client, held);
         }
@@ -87,19 +87,19 @@ class ThreeNodesTest {
         try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
             assertEquals(0, watch(client).revision());
-            final Answer ann = acquire(client, ANN, ++request, 0, "orders");
+            final Response ann = acquire(client, ANN, ++request, 0, "orders");
             checkEvent(client, LeaseEventKind.GRANTED, 1, ann.token());
 
             final int dead = cluster.awaitLeader();
             cluster.stop(dead);
             assertEquals(1, watch(client).revision());
-            final Answer cid = acquire(client, CID, ++request, 0, "orders/2");
+            final Response cid = acquire(client, CID, ++request, 0, "orders/2");
             checkEvent(client, LeaseEventKind.GRANTED, 2, cid.token());
 
             cluster.start(dead);
             cluster.awaitAllApplied();
             cluster.snapshot();
-            final Answer bob = acquire(client, BOB, ++request, 0, "orders/3");
+            final Response bob = acquire(client, BOB, ++request, 0, "orders/3");
             checkEvent(client, LeaseEventKind.GRANTED, 3, bob.token());
             cluster.stopAll();
             client.dropSession();
@@ -112,23 +112,23 @@ class ThreeNodesTest {
         }
     }
 
-    private static Answer watch(final TestClient client) {
+    private static Response watch(final TestClient client) {
         return client.call(
                 client.commands.watch(ANN, 1, "orders"), a -> a.kind().equals("Watching"));
     }
 
     private static void checkEvent(
             final TestClient client, final LeaseEventKind kind, final long revision, final long token) {
-        final Answer event = client.await(a -> a.kind().equals("LeaseEvent") && a.revision() == revision);
+        final Response event = client.await(a -> a.kind().equals("LeaseEvent") && a.revision() == revision);
         assertEquals(kind, event.event());
         assertEquals(token, event.token());
     }
 
     /** Ann holds, Bob and then Cid wait. */
-    private record Held(Answer ann, long bobRequest, long cidRequest) {}
+    private record Held(Response ann, long bobRequest, long cidRequest) {}
 
     private Held hold(final TestClient client) {
-        final Answer ann = acquire(client, ANN, ++request, 0, "orders");
+        final Response ann = acquire(client, ANN, ++request, 0, "orders");
         assertEquals("Granted", ann.kind());
         final long bob = ++request;
         assertEquals(1, acquire(client, BOB, bob, TTL_MS, "orders").place());
@@ -138,7 +138,7 @@ class ThreeNodesTest {
     }
 
     private void checkHeld(final TestClient client, final Held held) {
-        final Answer ann = acquire(client, ANN, held.ann.requestId(), 0, "orders");
+        final Response ann = acquire(client, ANN, held.ann.requestId(), 0, "orders");
         assertEquals("Granted", ann.kind());
         assertEquals(held.ann.token(), ann.token());
         assertEquals(held.ann.seal(), ann.seal());
@@ -148,19 +148,19 @@ class ThreeNodesTest {
     }
 
     /** Ann ends her lease, and Bob, who waits longer than Cid, is told of his without asking. */
-    private Answer release(final TestClient client, final Held held) {
+    private Response release(final TestClient client, final Held held) {
         final long id = ++request;
         assertEquals(
                 "Released",
                 client.call(client.commands.release(ANN, id, held.ann.token(), "orders"), id)
                         .kind());
-        final Answer bob =
+        final Response bob =
                 client.await(a -> a.requestId() == held.bobRequest && a.kind().equals("Granted"));
         assertTrue(bob.token() > held.ann.token(), bob::toString);
         return bob;
     }
 
-    private static Answer acquire(
+    private static Response acquire(
             final TestClient client, final long clientId, final long id, final long waitMs, final String name) {
         return client.call(client.commands.acquire(clientId, id, TTL_MS, waitMs, name), id);
     }

@@ -2,17 +2,17 @@ package io.fencegate.sequencer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.TestClient.Response;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** Every token that was ever told, by whatever node to whatever client: none is told for two grants. One thread. */
-final class TokenLedger implements Consumer<Answer> {
+final class TokenLedger implements Consumer<Response> {
     private final Map<Long, String> grants = new HashMap<>();
 
     @Override
-    public void accept(final Answer answer) {
+    public void accept(final Response answer) {
         if (answer.kind().equals("Granted")) {
             final String grant = Long.toHexString(answer.clientId()) + " " + answer.names();
             assertEquals(grant, grants.getOrDefault(answer.token(), grant), answer::toString);

@@ -1,8 +1,8 @@
 package io.fencegate.storage;
 
-import io.fencegate.codecs.wakeup.LocalDriver;
-import io.fencegate.codecs.wakeup.SequencerDirectory;
 import io.fencegate.transport.driver.AgentLoan;
+import io.fencegate.transport.wakeup.LocalDriver;
+import io.fencegate.transport.wakeup.SequencerDirectory;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 

@@ -1,12 +1,12 @@
 package io.fencegate.storage;
 
-import io.fencegate.codecs.idle.WakeIdleStrategy;
-import io.fencegate.codecs.idle.WorkCountIdleStrategy;
-import io.fencegate.codecs.wakeup.Doorbell;
-import io.fencegate.codecs.wakeup.DoorbellAddress;
-import io.fencegate.codecs.wakeup.DoorbellRinger;
-import io.fencegate.codecs.wakeup.LocalDriver;
-import io.fencegate.storage.line.EventLoopAgent;
+import io.fencegate.storage.eventloop.EventLoopAgent;
+import io.fencegate.transport.idle.WakeIdleStrategy;
+import io.fencegate.transport.idle.WorkCountIdleStrategy;
+import io.fencegate.transport.wakeup.Doorbell;
+import io.fencegate.transport.wakeup.DoorbellAddress;
+import io.fencegate.transport.wakeup.DoorbellRinger;
+import io.fencegate.transport.wakeup.LocalDriver;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;

@@ -1,6 +1,6 @@
 package io.fencegate.storage;
 
-import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.transport.idle.WorkCountIdleStrategy;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;

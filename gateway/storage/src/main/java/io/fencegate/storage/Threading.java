@@ -1,13 +1,13 @@
 package io.fencegate.storage;
 
-import io.fencegate.codecs.idle.AdaptiveBackoffIdleStrategy;
 import io.fencegate.storage.admission.AdmissionAgent;
 import io.fencegate.storage.durability.CheckpointAgent;
 import io.fencegate.storage.durability.SealingAgent;
 import io.fencegate.storage.durability.SegmentAgent;
 import io.fencegate.storage.durability.SyncAgent;
-import io.fencegate.storage.line.EventLoopAgent;
+import io.fencegate.storage.eventloop.EventLoopAgent;
 import io.fencegate.storage.replay.ReplayAgent;
+import io.fencegate.transport.idle.AdaptiveBackoffIdleStrategy;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;

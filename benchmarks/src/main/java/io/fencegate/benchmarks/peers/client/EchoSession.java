@@ -6,7 +6,7 @@ import io.aeron.logbuffer.Header;
 import io.fencegate.benchmarks.peers.load.FencedWrites;
 import io.fencegate.benchmarks.peers.load.PeerClient;
 import io.fencegate.client.ClientConfig;
-import io.fencegate.codecs.wakeup.DriverAccess;
+import io.fencegate.transport.wakeup.DriverAccess;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;

@@ -14,15 +14,15 @@ import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalConfig;
+import io.fencegate.storage.eventloop.GatewayFacts;
+import io.fencegate.storage.flow.EventLoopCounters;
 import io.fencegate.storage.flow.GatewayRules;
 import io.fencegate.storage.flow.Recorder;
 import io.fencegate.storage.flow.RulesContext;
 import io.fencegate.storage.flow.ServingRules;
 import io.fencegate.storage.flow.SyncProgress;
-import io.fencegate.storage.flow.Tally;
-import io.fencegate.storage.line.GatewayFacts;
 import io.fencegate.storage.recovery.FenceRecovery;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionLimits;
 import java.nio.ByteOrder;
@@ -52,7 +52,7 @@ final class EventLoopFixture implements AutoCloseable {
     final int payloadCrc;
     final UnsafeBuffer message;
     final Journal journal;
-    final Outlet publisher;
+    final ResponseSink publisher;
     final GatewayRules rules;
     final Object adapter;
 
@@ -127,7 +127,7 @@ final class EventLoopFixture implements AutoCloseable {
 
     /** Sends the responses that are ready, and returns their number. */
     int release() {
-        return session.answers().release(session, rules.durablePosition(), rules.fenceOffsetSynced(), rules.outlet());
+        return session.responses().release(session, rules.durablePosition(), rules.fenceOffsetSynced(), rules.sink());
     }
 
     @Override
@@ -136,7 +136,7 @@ final class EventLoopFixture implements AutoCloseable {
     }
 
     /** Counting is not a step. */
-    private static final class NoCounters implements Tally {
+    private static final class NoCounters implements EventLoopCounters {
         @Override
         public void count(final Verdict verdict) {
             if (!verdict.isSuccess() || verdict == Verdict.DUPLICATE) {

@@ -8,8 +8,8 @@ import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalAppender;
 import io.fencegate.storage.flow.RequestHandler;
-import io.fencegate.storage.session.Answer;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.PendingResponse;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -86,10 +86,10 @@ public class EventLoopSteps {
         @Param("64")
         private int payloadLength;
 
-        private final Answer answer = new Answer();
+        private final PendingResponse answer = new PendingResponse();
         private final RecordRef record = new RecordRef();
         private final LastSequence last = new LastSequence();
-        private final Outlet taker = (session, taken, durablePosition) -> Outlet.Result.SENT;
+        private final ResponseSink taker = (session, taken, durablePosition) -> ResponseSink.Result.SENT;
         private StepDriver driver;
         private StepDriver.Stream stream;
         private EventLoopFixture stage;
@@ -145,12 +145,12 @@ public class EventLoopSteps {
         final Session session = line.stage.session;
         for (int i = 0; i < Step.BATCH; i++) {
             final long sequence = ++line.sequence;
-            session.answers()
+            session.responses()
                     .reserve()
                     .writeAccepted(
                             Verdict.ACCEPTED, EventLoopFixture.HANDLE, EventLoopFixture.TOKEN, sequence, sequence);
-            session.answers().add();
-            final int released = session.answers().release(session, sequence, 0, line.taker);
+            session.responses().add();
+            final int released = session.responses().release(session, sequence, 0, line.taker);
             if (released != 1) {
                 throw new WrongResponseException("released=" + released + " sequence=" + sequence);
             }
@@ -201,12 +201,12 @@ public class EventLoopSteps {
         return line.sequence;
     }
 
-    /** {@code ResponsePublisher.onAnswer}: encoding an acceptance into the client's IPC publication. */
+    /** {@code ResponsePublisher.onResponse}: encoding an acceptance into the client's IPC publication. */
     @Benchmark
     public int answerPublisherOnAnswer(final Line line) {
         int sent = 0;
         while (sent < Step.BATCH) {
-            if (line.stage.publisher.onAnswer(line.stage.session, line.answer, 1) == Outlet.Result.SENT) {
+            if (line.stage.publisher.onResponse(line.stage.session, line.answer, 1) == ResponseSink.Result.SENT) {
                 sent++;
             } else {
                 // The end of a term: the event loop, too, offers again.

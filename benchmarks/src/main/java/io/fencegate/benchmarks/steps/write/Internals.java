@@ -9,12 +9,12 @@ import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.RecordReader;
 import io.fencegate.storage.durability.AppendedPosition;
+import io.fencegate.storage.eventloop.EventLoopAgent;
+import io.fencegate.storage.eventloop.GatewayFacts;
+import io.fencegate.storage.eventloop.OlderRecords;
 import io.fencegate.storage.flow.Recorder;
 import io.fencegate.storage.flow.RequestHandler;
-import io.fencegate.storage.line.EventLoopAgent;
-import io.fencegate.storage.line.GatewayFacts;
-import io.fencegate.storage.line.OlderRecords;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -84,7 +84,7 @@ final class Internals {
     }
 
     /** What encodes responses, for one client. */
-    static Outlet answerPublisher(
+    static ResponseSink answerPublisher(
             final ExclusivePublication publication,
             final GatewayFacts facts,
             final RecordReader reader,
@@ -97,7 +97,7 @@ final class Internals {
                 .invoke(way, publication);
         final MethodType type = MethodType.methodType(
                 void.class, wayType, GatewayFacts.class, RecordReader.class, OlderRecords.class, FenceTable.class);
-        return (Outlet) LINE.findConstructor(line("ResponsePublisher"), type)
+        return (ResponseSink) LINE.findConstructor(line("ResponsePublisher"), type)
                 .invoke(way, facts, reader, new OlderRecords(), fences);
     }
 

@@ -34,7 +34,7 @@ public record Step(String thread, String label, Class<?> type, String method, St
             line("JournalAppender.appendAccepted, 64 B", "journalAppendAccepted"),
             line("FenceTable.accepted", "tableAccepted"),
             line("ResponseQueue.reserve, add, release", "answerQueue"),
-            line("ResponsePublisher.onAnswer (encode, offer)", "answerPublisherOnAnswer"),
+            line("ResponsePublisher.onResponse (encode, offer)", "answerPublisherOnAnswer"),
             line("whole write, 64 B, 1 resource", "wholeWrite"),
             client("FencedWriter.poll (ResponseDecoder, onAccepted, listener)", "fencedWriterPoll"),
             new Step("both", "round trip in one thread, 64 B", ClientSteps.class, "roundTripInOneThread", "", ""),

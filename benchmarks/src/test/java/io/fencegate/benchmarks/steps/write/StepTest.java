@@ -47,7 +47,7 @@ class StepTest {
 
     /** Together, these steps make every lookup of {@link Internals}, which the compiler cannot check. */
     @ParameterizedTest
-    @ValueSource(strings = {"ResponsePublisher.onAnswer", "of which RequestPublisher.write"})
+    @ValueSource(strings = {"ResponsePublisher.onResponse", "of which RequestPublisher.write"})
     void aStepIsMeasuredInAProcessOfItsOwnWhichLeavesNothing(final String label) throws IOException {
         final Step step = step(label);
         final List<Measure> rows = measure(step, false);

@@ -1,7 +1,7 @@
 package io.fencegate.app.stat;
 
 import io.fencegate.assembly.config.Configuration;
-import io.fencegate.storage.line.LineState;
+import io.fencegate.storage.eventloop.EventLoopState;
 import java.nio.file.Path;
 import java.util.OptionalInt;
 
@@ -13,7 +13,7 @@ public final class GatewayLeader {
     public static OptionalInt find(final Configuration configuration, final Path directory) {
         return RunningServers.of(configuration, directory).read().stream()
                 .filter(stat -> stat.role().equals("gateway") && stat.name().startsWith("node"))
-                .filter(stat -> stat.text("state").equals(LineState.SERVING.name()))
+                .filter(stat -> stat.text("state").equals(EventLoopState.SERVING.name()))
                 .mapToInt(stat -> Integer.parseInt(stat.name().substring("node".length())))
                 .findFirst();
     }

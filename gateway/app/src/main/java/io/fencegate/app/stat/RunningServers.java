@@ -13,8 +13,8 @@ import io.fencegate.assembly.directory.PartitionDirectories;
 import io.fencegate.assembly.driver.Drivers;
 import io.fencegate.assembly.driver.SharedMemory;
 import io.fencegate.storage.GatewayErrors;
-import io.fencegate.storage.line.GatewayCounter;
-import io.fencegate.storage.line.LineState;
+import io.fencegate.storage.eventloop.EventLoopState;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.transport.heartbeat.Heartbeat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -298,7 +298,7 @@ final class RunningServers {
     }
 
     private static String stateName(final long code) {
-        for (final LineState state : LineState.values()) {
+        for (final EventLoopState state : EventLoopState.values()) {
             if (state.code() == code) {
                 return state.name();
             }

@@ -1,7 +1,7 @@
 package io.fencegate.app.stat;
 
 import io.fencegate.app.output.JsonObject;
-import io.fencegate.storage.line.LineState;
+import io.fencegate.storage.eventloop.EventLoopState;
 
 /**
  * The liveness and readiness of one server.
@@ -26,12 +26,12 @@ record ServerHealth(String role, String name, String state) {
             result = READY;
         } else if (!readiness.equals("-")) {
             result = readiness;
-        } else if (state.equals(LineState.SERVING.name())) {
+        } else if (state.equals(EventLoopState.SERVING.name())) {
             result = READY;
-        } else if (state.equals(LineState.CLOSED.name())) {
+        } else if (state.equals(EventLoopState.CLOSED.name())) {
             result = GONE;
         } else {
-            result = state.equals(GONE) || state.equals(LineState.RECOVERING.name()) ? state : "STARTING";
+            result = state.equals(GONE) || state.equals(EventLoopState.RECOVERING.name()) ? state : "STARTING";
         }
         return new ServerHealth(stat.role(), stat.name(), result);
     }

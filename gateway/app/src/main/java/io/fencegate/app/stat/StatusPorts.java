@@ -15,7 +15,7 @@ import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusReport;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.storage.line.LineState;
+import io.fencegate.storage.eventloop.EventLoopState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -257,7 +257,7 @@ public final class StatusPorts implements AutoCloseable {
             if (server.role().equals("gateway")) {
                 final int own = configuration.get(Settings.GATEWAY_PARTITION).index();
                 fields.put("partition", name.group(1) == null ? Integer.toString(own) : name.group(1));
-                fields.put("serving", Boolean.toString(server.text("state").equals(LineState.SERVING.name())));
+                fields.put("serving", Boolean.toString(server.text("state").equals(EventLoopState.SERVING.name())));
             }
         }
         return fields;

@@ -1,7 +1,7 @@
 package io.fencegate.app.stat;
 
 import io.fencegate.core.metrics.TimeMetric;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

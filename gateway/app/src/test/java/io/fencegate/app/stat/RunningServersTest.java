@@ -13,7 +13,7 @@ import io.fencegate.assembly.config.Source;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.link.ClientDriverDirectories;
 import io.fencegate.storage.GatewayErrors;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -9,8 +9,8 @@ import io.fencegate.assembly.registry.SequencerRegistry;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.role.Gateways;
-import io.fencegate.codecs.wakeup.SequencerDirectory;
 import io.fencegate.replica.MemberConfig;
+import io.fencegate.transport.wakeup.SequencerDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 

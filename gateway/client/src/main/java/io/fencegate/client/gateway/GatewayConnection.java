@@ -12,9 +12,9 @@ import io.fencegate.client.link.ConductorIdleStrategy;
 import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.client.relay.StreamKind;
 import io.fencegate.codecs.GatewayStreams;
-import io.fencegate.codecs.wakeup.DoorbellAddress;
-import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.transport.wakeup.DoorbellAddress;
+import io.fencegate.transport.wakeup.DriverAccess;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 

@@ -1,8 +1,8 @@
 package io.fencegate.client.gateway;
 
 import io.aeron.ExclusivePublication;
-import io.fencegate.codecs.wakeup.DoorbellAddress;
-import io.fencegate.codecs.wakeup.DoorbellRinger;
+import io.fencegate.transport.wakeup.DoorbellAddress;
+import io.fencegate.transport.wakeup.DoorbellRinger;
 import org.agrona.CloseHelper;
 
 /**

@@ -2,8 +2,8 @@ package io.fencegate.client.lease;
 
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.sequencer.Refusals;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public final class AccessCalls {
     private AccessRules tryRules() {
         final List<AccessRule> rules = new ArrayList<>();
         long revision = -1;
-        LeaseAnswer response;
+        LeaseResponse response;
         do {
             final int from = rules.size();
             response = calls.call(requestId -> LeaseCommand.describeAccess(clientId, requestId, from));
@@ -100,7 +100,7 @@ public final class AccessCalls {
         if (!rule.isSound()) {
             throw new LeaseRefusedException(LeaseVerdict.BAD_RULE, rule.prefix(), 0);
         }
-        final LeaseAnswer response =
+        final LeaseResponse response =
                 calls.call(requestId -> LeaseCommand.changeAccess(clientId, requestId, revision, isAllowed, rule));
         if (response.verdict() != null) {
             throw Refusals.of(rule.prefix(), 0, response);

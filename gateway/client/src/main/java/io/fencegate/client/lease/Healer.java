@@ -4,8 +4,8 @@ import io.fencegate.client.error.FencedException;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.lease.Fence;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
@@ -107,7 +107,7 @@ public final class Healer {
         }
         final LeaseCommand raise =
                 LeaseCommand.raiseFloor(clientId, handles.nextRequestId(), "", new Fence(token, 0, 0));
-        final LeaseAnswer response = handles.call(raise);
+        final LeaseResponse response = handles.call(raise);
         if (response.verdict() != LeaseVerdict.FLOOR_RAISED && response.verdict() != LeaseVerdict.FLOOR_KEPT) {
             throw Refusals.of("", token, response);
         }

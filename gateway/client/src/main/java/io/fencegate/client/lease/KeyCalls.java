@@ -4,8 +4,8 @@ import io.fencegate.client.connection.address.StatusQuery;
 import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.client.session.keys.LiveKeys;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.grant.SealKey.Action;
 import java.time.Duration;
 
@@ -99,7 +99,7 @@ public final class KeyCalls {
     }
 
     private LiveKeys call(final LeaseCommand command, final String subject) {
-        final LeaseAnswer response = handles.call(command);
+        final LeaseResponse response = handles.call(command);
         if (response.verdict() != null) {
             throw Refusals.of(subject, 0, response);
         }

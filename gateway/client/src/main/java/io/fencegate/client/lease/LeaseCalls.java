@@ -13,9 +13,9 @@ import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.HeldLease;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseLoss;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.client.session.lease.WatchSession;
 import io.fencegate.core.grant.Grant;
@@ -171,7 +171,7 @@ public final class LeaseCalls implements AutoCloseable {
      */
     public Lease renew(final Grant grant, final long ttlMs) {
         final LeaseCommand renew = LeaseCommand.renew(handles.nextRequestId(), grant, ttlMs);
-        final LeaseAnswer response = handles.call(renew);
+        final LeaseResponse response = handles.call(renew);
         Refusals.check(grant, response, LeaseVerdict.RENEWED);
         final Grant renewed =
                 new Grant(grant.resource(), response.token(), grant.clientId(), response.ttlMs(), response.seal());
@@ -197,7 +197,7 @@ public final class LeaseCalls implements AutoCloseable {
      * @return false if the sequencer is below feature level 5; the lease is then unchanged
      */
     public boolean tryReleaseLater(final Grant grant, final long delayMs) {
-        final LeaseAnswer response = handles.call(LeaseCommand.release(handles.nextRequestId(), grant, delayMs));
+        final LeaseResponse response = handles.call(LeaseCommand.release(handles.nextRequestId(), grant, delayMs));
         if (response.verdict() == LeaseVerdict.MALFORMED) {
             return false;
         }
@@ -264,7 +264,7 @@ public final class LeaseCalls implements AutoCloseable {
      */
     public LeaseState describe(final String resource) {
         Refusals.checkName(resource);
-        final LeaseAnswer response = handles.call(LeaseCommand.describe(clientId, handles.nextRequestId(), resource));
+        final LeaseResponse response = handles.call(LeaseCommand.describe(clientId, handles.nextRequestId(), resource));
         if (response.verdict() != null) {
             throw Refusals.of(resource, 0, response);
         }
@@ -283,7 +283,7 @@ public final class LeaseCalls implements AutoCloseable {
             throw new LeaseRefusedException(LeaseVerdict.LEASE_LOST, resource, 0);
         }
         final long token = held.token();
-        final LeaseAnswer response =
+        final LeaseResponse response =
                 handles.call(LeaseCommand.revoke(clientId, handles.nextRequestId(), resource, token));
         if (response.verdict() == LeaseVerdict.LEASE_LOST) {
             final LeaseEnd end = response.end();
@@ -312,7 +312,7 @@ public final class LeaseCalls implements AutoCloseable {
         final List<HeldLease> leases = new ArrayList<>();
         String last = "";
         while (last != null) {
-            final LeaseAnswer response =
+            final LeaseResponse response =
                     handles.call(LeaseCommand.list(clientId, handles.nextRequestId(), prefix, last));
             if (response.verdict() != null) {
                 throw Refusals.of(prefix, 0, response);
@@ -331,7 +331,7 @@ public final class LeaseCalls implements AutoCloseable {
      * @return the result
      */
     public <T> T call(final LeaseQuery<T> query) {
-        LeaseAnswer response;
+        LeaseResponse response;
         do {
             response = handles.call(query.command(clientId, handles.nextRequestId()));
         } while (query.continuesAfter(response));
@@ -363,7 +363,7 @@ public final class LeaseCalls implements AutoCloseable {
         return handles.hasRoom(LeaseWatch.class, LeaseHandles.WATCHES_MAX);
     }
 
-    LeaseAnswer call(final LongFunction<LeaseCommand> command) {
+    LeaseResponse call(final LongFunction<LeaseCommand> command) {
         return handles.call(command.apply(handles.nextRequestId()));
     }
 

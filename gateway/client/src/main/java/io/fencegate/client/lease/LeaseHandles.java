@@ -5,8 +5,8 @@ import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.client.session.engine.LeaseEngine;
 import io.fencegate.client.session.lease.CommandKind;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.LeaseSession;
 import io.fencegate.core.grant.Grant;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ final class LeaseHandles implements AutoCloseable {
     }
 
     /** Sends a command and blocks for its response. */
-    LeaseAnswer call(final LeaseCommand command) {
+    LeaseResponse call(final LeaseCommand command) {
         thread.enterAlone();
         try {
             engine().start(command, System.nanoTime());

@@ -1,8 +1,8 @@
 package io.fencegate.client.lease;
 
 import io.fencegate.client.sequencer.Refusals;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.SequencerLimits;
 import java.util.function.LongFunction;
 
@@ -65,8 +65,8 @@ public final class LimitCalls {
                 .remainingMs();
     }
 
-    private LeaseAnswer call(final LongFunction<LeaseCommand> command) {
-        final LeaseAnswer response = calls.call(command);
+    private LeaseResponse call(final LongFunction<LeaseCommand> command) {
+        final LeaseResponse response = calls.call(command);
         if (response.verdict() != null) {
             throw Refusals.of("", 0, response);
         }

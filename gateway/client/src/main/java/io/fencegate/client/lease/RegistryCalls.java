@@ -1,8 +1,8 @@
 package io.fencegate.client.lease;
 
 import io.fencegate.client.sequencer.Refusals;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalEntry;
@@ -72,8 +72,8 @@ public final class RegistryCalls {
                 .standing();
     }
 
-    private LeaseAnswer call(final LongFunction<LeaseCommand> command) {
-        final LeaseAnswer response = calls.call(command);
+    private LeaseResponse call(final LongFunction<LeaseCommand> command) {
+        final LeaseResponse response = calls.call(command);
         if (response.verdict() != null) {
             throw Refusals.of("", 0, response);
         }

@@ -1,7 +1,7 @@
 package io.fencegate.client.link;
 
 import io.fencegate.client.session.PatientClock;
-import io.fencegate.codecs.idle.ResponseIdleStrategy;
+import io.fencegate.transport.idle.ResponseIdleStrategy;
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.IdleStrategy;
 

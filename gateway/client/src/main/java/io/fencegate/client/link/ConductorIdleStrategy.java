@@ -1,8 +1,8 @@
 package io.fencegate.client.link;
 
 import io.aeron.Aeron;
-import io.fencegate.codecs.idle.ParkSignal;
-import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.transport.idle.ParkSignal;
+import io.fencegate.transport.wakeup.LocalDriver;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;

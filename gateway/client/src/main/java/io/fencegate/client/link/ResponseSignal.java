@@ -1,9 +1,9 @@
 package io.fencegate.client.link;
 
-import io.fencegate.codecs.idle.WakeSignal;
-import io.fencegate.codecs.wakeup.Doorbell;
-import io.fencegate.codecs.wakeup.DoorbellAddress;
-import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.transport.idle.WakeSignal;
+import io.fencegate.transport.wakeup.Doorbell;
+import io.fencegate.transport.wakeup.DoorbellAddress;
+import io.fencegate.transport.wakeup.LocalDriver;
 import java.io.UncheckedIOException;
 import java.nio.channels.SelectableChannel;
 import java.util.IdentityHashMap;

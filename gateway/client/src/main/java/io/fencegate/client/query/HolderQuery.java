@@ -2,8 +2,8 @@ package io.fencegate.client.query;
 
 import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.lease.InspectedLease;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.util.Optional;
@@ -32,14 +32,14 @@ public final class HolderQuery implements LeaseQuery<Optional<InspectedLease>> {
     }
 
     @Override
-    public boolean continuesAfter(final LeaseAnswer response) {
+    public boolean continuesAfter(final LeaseResponse response) {
         final boolean fallsBack = hasAges && response.verdict() == LeaseVerdict.MALFORMED;
         hasAges &= !fallsBack;
         return fallsBack;
     }
 
     @Override
-    public Optional<InspectedLease> result(final LeaseAnswer last) {
+    public Optional<InspectedLease> result(final LeaseResponse last) {
         if (last.verdict() != null) {
             throw Refusals.of(name, 0, last);
         }

@@ -1,7 +1,7 @@
 package io.fencegate.client.query;
 
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 
 /**
  * A question to the sequencer that may take several commands, one after the other. An object is used once.
@@ -16,8 +16,8 @@ public interface LeaseQuery<T> {
     LeaseCommand command(long clientId, long requestId);
 
     /** Takes that command's response, and returns whether another command must follow. It throws nothing. */
-    boolean continuesAfter(LeaseAnswer response);
+    boolean continuesAfter(LeaseResponse response);
 
     /** Returns the result after the last response, or throws if that is a refusal. Never null. */
-    T result(LeaseAnswer last);
+    T result(LeaseResponse last);
 }

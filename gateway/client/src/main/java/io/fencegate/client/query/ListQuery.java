@@ -2,9 +2,9 @@ package io.fencegate.client.query;
 
 import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.lease.HeldLease;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseInfo;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class ListQuery implements LeaseQuery<List<LeaseInfo>> {
     }
 
     @Override
-    public boolean continuesAfter(final LeaseAnswer response) {
+    public boolean continuesAfter(final LeaseResponse response) {
         if (hasAges && response.verdict() == LeaseVerdict.MALFORMED) {
             hasAges = false;
             return true;
@@ -50,7 +50,7 @@ public final class ListQuery implements LeaseQuery<List<LeaseInfo>> {
     }
 
     @Override
-    public List<LeaseInfo> result(final LeaseAnswer last) {
+    public List<LeaseInfo> result(final LeaseResponse last) {
         if (last.verdict() != null) {
             throw Refusals.of(prefix, 0, last);
         }

@@ -1,8 +1,8 @@
 package io.fencegate.client.query;
 
 import io.fencegate.client.sequencer.Refusals;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.LeaseLimits;
@@ -32,12 +32,12 @@ public final class RevokeQuery implements LeaseQuery<Optional<Grant>> {
     }
 
     @Override
-    public boolean continuesAfter(final LeaseAnswer response) {
+    public boolean continuesAfter(final LeaseResponse response) {
         return false;
     }
 
     @Override
-    public Optional<Grant> result(final LeaseAnswer last) {
+    public Optional<Grant> result(final LeaseResponse last) {
         if (last.verdict() == LeaseVerdict.LEASE_LOST) {
             return Optional.empty();
         }

@@ -1,8 +1,8 @@
 package io.fencegate.client.query;
 
 import io.fencegate.client.sequencer.Refusals;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.WaiterInfo;
 import io.fencegate.client.session.lease.WaiterPage;
 import io.fencegate.core.grant.LeaseVerdict;
@@ -44,7 +44,7 @@ public final class WaitersQuery implements LeaseQuery<Optional<WaiterPage>> {
     }
 
     @Override
-    public boolean continuesAfter(final LeaseAnswer response) {
+    public boolean continuesAfter(final LeaseResponse response) {
         if (response.verdict() != null) {
             return false;
         }
@@ -54,7 +54,7 @@ public final class WaitersQuery implements LeaseQuery<Optional<WaiterPage>> {
     }
 
     @Override
-    public Optional<WaiterPage> result(final LeaseAnswer last) {
+    public Optional<WaiterPage> result(final LeaseResponse last) {
         if (last.verdict() == LeaseVerdict.MALFORMED) {
             return Optional.empty();
         }

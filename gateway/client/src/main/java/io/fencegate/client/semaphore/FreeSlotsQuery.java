@@ -3,8 +3,8 @@ package io.fencegate.client.semaphore;
 import io.fencegate.client.query.LeaseQuery;
 import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.lease.HeldLease;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import java.util.BitSet;
 import java.util.stream.IntStream;
 
@@ -30,7 +30,7 @@ public final class FreeSlotsQuery implements LeaseQuery<FreeSlots> {
     }
 
     @Override
-    public boolean continuesAfter(final LeaseAnswer response) {
+    public boolean continuesAfter(final LeaseResponse response) {
         for (final HeldLease lease : response.page()) {
             final int slot = names.slotOf(lease.resource());
             if (slot != SemaphoreNames.NO_SLOT) {
@@ -44,7 +44,7 @@ public final class FreeSlotsQuery implements LeaseQuery<FreeSlots> {
     }
 
     @Override
-    public FreeSlots result(final LeaseAnswer last) {
+    public FreeSlots result(final LeaseResponse last) {
         if (last.verdict() != null) {
             throw Refusals.of(names.prefix(), 0, last);
         }

@@ -1,7 +1,7 @@
 package io.fencegate.client.sequencer;
 
 import io.fencegate.client.session.lease.CommandKind;
-import io.fencegate.client.session.lease.LeaseAnswer;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.LeaseSession;
 import io.fencegate.codecs.wire.AccessDecoder;
 import io.fencegate.core.access.AccessRule;
@@ -28,8 +28,8 @@ final class AccessAdapter {
             return;
         }
         access.wrap(body, 0, blockLength, version);
-        final LeaseAnswer changed = session.due(CommandKind.CHANGE_ACCESS, access.clientId(), access.requestId());
-        final LeaseAnswer response = changed != null
+        final LeaseResponse changed = session.due(CommandKind.CHANGE_ACCESS, access.clientId(), access.requestId());
+        final LeaseResponse response = changed != null
                 ? changed
                 : session.due(CommandKind.DESCRIBE_ACCESS, access.clientId(), access.requestId());
         if (response == null) {

@@ -60,14 +60,14 @@ public final class CommandPublisher {
     private final ChangeLimitsEncoder changeLimits = new ChangeLimitsEncoder();
 
     /** Sends a command, whose names must be valid. Returns false if the sink did not accept it. */
-    public boolean send(final LeaseCommand command, final CommandOutlet sink) {
+    public boolean send(final LeaseCommand command, final CommandSink sink) {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encode(command);
         SchemaHistory.COMMANDS.stamp(buffer);
         return sink.offer(buffer, 0, length) > 0;
     }
 
     /** Like {@link #send}, for a {@code Detach}. Any request ID but 0 would also mark the session as shared. */
-    boolean sendDetach(final long clientId, final CommandOutlet sink) {
+    boolean sendDetach(final long clientId, final CommandSink sink) {
         new DetachEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
                 .clientId(clientId)

@@ -3,7 +3,7 @@ package io.fencegate.client.sequencer;
 import io.fencegate.client.session.keys.LiveKeys;
 import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.HeldLease;
-import io.fencegate.client.session.lease.LeaseAnswer;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.LeaseSession;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.client.session.lease.SequencerLimits;
@@ -146,7 +146,7 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         granted.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer response = session.due(CommandKind.ACQUIRE, granted.clientId(), granted.requestId());
+        final LeaseResponse response = session.due(CommandKind.ACQUIRE, granted.clientId(), granted.requestId());
         if (response != null) {
             response.onHeld(
                     LeaseVerdict.GRANTED, granted.token(), granted.seal(), granted.ttlMs(), granted.remainingMs());
@@ -158,7 +158,7 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         queued.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer response = session.due(CommandKind.ACQUIRE, queued.clientId(), queued.requestId());
+        final LeaseResponse response = session.due(CommandKind.ACQUIRE, queued.clientId(), queued.requestId());
         if (response != null) {
             response.onQueued(queued.place());
         }
@@ -169,7 +169,7 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         denied.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer response = session.due(CommandKind.ACQUIRE, denied.clientId(), denied.requestId());
+        final LeaseResponse response = session.due(CommandKind.ACQUIRE, denied.clientId(), denied.requestId());
         if (response != null) {
             response.onDenied(denied.token(), denied.holder(), denied.remainingMs());
             response.onHolderIdentity(identities.of(denied.holder()));
@@ -181,7 +181,7 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         renewed.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer response = session.due(CommandKind.RENEW, renewed.clientId(), renewed.requestId());
+        final LeaseResponse response = session.due(CommandKind.RENEW, renewed.clientId(), renewed.requestId());
         if (response != null) {
             response.onHeld(
                     LeaseVerdict.RENEWED, renewed.token(), renewed.seal(), renewed.ttlMs(), renewed.remainingMs());
@@ -194,7 +194,7 @@ public final class EgressAdapter implements EgressHandler {
         }
         refused.wrap(body, 0, blockLength, header.version());
         final LeaseVerdict verdict = LeaseVerdict.ofCode(refused.verdict());
-        final LeaseAnswer response =
+        final LeaseResponse response =
                 verdict == null ? null : session.due(null, refused.clientId(), refused.requestId());
         if (response != null && verdict == LeaseVerdict.NOT_FOUNDED) {
             response.onNotFounded();
@@ -211,7 +211,7 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         released.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer response = session.due(CommandKind.RELEASE, released.clientId(), released.requestId());
+        final LeaseResponse response = session.due(CommandKind.RELEASE, released.clientId(), released.requestId());
         if (response != null) {
             response.onDone(LeaseVerdict.RELEASED);
         }
@@ -222,7 +222,7 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         lastEnd.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer response =
+        final LeaseResponse response =
                 session.due(CommandKind.DESCRIBE_LAST_END, lastEnd.clientId(), lastEnd.requestId());
         if (response != null) {
             response.onLastEnd(new LastEnd(lastEnd.agoMs(), lastEnd.exact() == 1));
@@ -235,7 +235,7 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         leases.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer response = session.due(CommandKind.LIST, leases.clientId(), leases.requestId());
+        final LeaseResponse response = session.due(CommandKind.LIST, leases.clientId(), leases.requestId());
         if (response == null) {
             return;
         }
@@ -256,7 +256,7 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         waitCancelled.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer response =
+        final LeaseResponse response =
                 session.due(CommandKind.CANCEL_WAIT, waitCancelled.clientId(), waitCancelled.requestId());
         if (response != null) {
             response.onDone(LeaseVerdict.CANCELLED);
@@ -268,7 +268,7 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         revoked.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer response = session.due(CommandKind.REVOKE, revoked.clientId(), revoked.requestId());
+        final LeaseResponse response = session.due(CommandKind.REVOKE, revoked.clientId(), revoked.requestId());
         if (response != null) {
             final long token = revoked.revokedToken();
             final long holder = revoked.revokedHolder();
@@ -284,7 +284,7 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         floorRaised.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer response =
+        final LeaseResponse response =
                 session.due(CommandKind.RAISE_FLOOR, floorRaised.clientId(), floorRaised.requestId());
         if (response != null) {
             response.onFloor(LeaseVerdict.FLOOR_RAISED, floorRaised.termOffset());
@@ -296,7 +296,8 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         floorKept.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer response = session.due(CommandKind.RAISE_FLOOR, floorKept.clientId(), floorKept.requestId());
+        final LeaseResponse response =
+                session.due(CommandKind.RAISE_FLOOR, floorKept.clientId(), floorKept.requestId());
         if (response != null) {
             response.onFloor(LeaseVerdict.FLOOR_KEPT, floorKept.termOffset());
         }
@@ -307,7 +308,7 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         described.wrap(body, 0, blockLength, header.version());
-        LeaseAnswer response = session.due(CommandKind.DESCRIBE, described.clientId(), described.requestId());
+        LeaseResponse response = session.due(CommandKind.DESCRIBE, described.clientId(), described.requestId());
         if (response == null) {
             response = session.due(CommandKind.SET_GRANT_DELAY, described.clientId(), described.requestId());
         }
@@ -328,7 +329,7 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         keys.wrap(body, 0, blockLength, header.version());
-        LeaseAnswer response = session.due(CommandKind.DESCRIBE_KEYS, keys.clientId(), keys.requestId());
+        LeaseResponse response = session.due(CommandKind.DESCRIBE_KEYS, keys.clientId(), keys.requestId());
         if (response == null) {
             response = session.due(CommandKind.CHANGE_KEY, keys.clientId(), keys.requestId());
         }
@@ -344,7 +345,7 @@ public final class EgressAdapter implements EgressHandler {
             return;
         }
         limits.wrap(body, 0, blockLength, header.version());
-        LeaseAnswer response = session.due(CommandKind.DESCRIBE_LIMITS, limits.clientId(), limits.requestId());
+        LeaseResponse response = session.due(CommandKind.DESCRIBE_LIMITS, limits.clientId(), limits.requestId());
         if (response == null) {
             response = session.due(CommandKind.CHANGE_LIMITS, limits.clientId(), limits.requestId());
         }

@@ -2,7 +2,7 @@ package io.fencegate.client.sequencer;
 
 import io.aeron.cluster.client.AeronCluster;
 import io.fencegate.client.link.ResponseSignal;
-import io.fencegate.codecs.wakeup.DoorbellAddress;
+import io.fencegate.transport.wakeup.DoorbellAddress;
 
 /**
  * Lets the grant of a queued acquire wake the client. It attaches a signal to the current session when that is

@@ -48,7 +48,7 @@ public final class IdentifyPublisher {
     }
 
     /** Sends the message unless it was sent in this epoch, and returns whether commands may follow. */
-    public boolean ensureSent(final long epoch, final CommandOutlet sink) {
+    public boolean ensureSent(final long epoch, final CommandSink sink) {
         if (sentEpoch != epoch && sink.offer(message, 0, length) > 0) {
             sentEpoch = epoch;
         }

@@ -2,7 +2,7 @@ package io.fencegate.client.sequencer;
 
 import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.InspectedLease;
-import io.fencegate.client.session.lease.LeaseAnswer;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.LeaseSession;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.client.session.lease.WaiterInfo;
@@ -32,7 +32,7 @@ final class InspectionAdapter {
             return;
         }
         final InspectedLeasesDecoder leases = new InspectedLeasesDecoder().wrap(body, 0, blockLength, version);
-        final LeaseAnswer response = session.due(CommandKind.INSPECT, leases.clientId(), leases.requestId());
+        final LeaseResponse response = session.due(CommandKind.INSPECT, leases.clientId(), leases.requestId());
         if (response == null) {
             return;
         }
@@ -57,7 +57,7 @@ final class InspectionAdapter {
             return;
         }
         final WaitersDecoder waiters = new WaitersDecoder().wrap(body, 0, blockLength, version);
-        final LeaseAnswer response = session.due(CommandKind.LIST_WAITERS, waiters.clientId(), waiters.requestId());
+        final LeaseResponse response = session.due(CommandKind.LIST_WAITERS, waiters.clientId(), waiters.requestId());
         if (response == null) {
             return;
         }

@@ -3,9 +3,9 @@ package io.fencegate.client.sequencer;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.fencegate.client.link.AeronLink;
-import io.fencegate.codecs.wakeup.DoorbellAddress;
-import io.fencegate.codecs.wakeup.DoorbellRinger;
-import io.fencegate.codecs.wakeup.SequencerDirectory;
+import io.fencegate.transport.wakeup.DoorbellAddress;
+import io.fencegate.transport.wakeup.DoorbellRinger;
+import io.fencegate.transport.wakeup.SequencerDirectory;
 import java.util.concurrent.ThreadLocalRandom;
 import org.agrona.CloseHelper;
 

@@ -5,8 +5,8 @@ import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.WaitCancelledException;
 import io.fencegate.client.error.WaitTimedOutException;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseLoss;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.ResourceName;
@@ -16,7 +16,7 @@ public final class Refusals {
     private Refusals() {}
 
     /** Returns the exception for a refused command. */
-    public static LeaseRefusedException of(final String resource, final long token, final LeaseAnswer response) {
+    public static LeaseRefusedException of(final String resource, final long token, final LeaseResponse response) {
         return switch (response.verdict()) {
             case DENIED ->
                 new DeniedException(
@@ -37,7 +37,7 @@ public final class Refusals {
     }
 
     /** Throws unless the response to a holder's command has the expected verdict. */
-    public static void check(final Grant grant, final LeaseAnswer response, final LeaseVerdict expected) {
+    public static void check(final Grant grant, final LeaseResponse response, final LeaseVerdict expected) {
         if (response.verdict() != expected) {
             throw of(grant.resource(), grant.token(), response);
         }

@@ -1,7 +1,7 @@
 package io.fencegate.client.sequencer;
 
 import io.fencegate.client.session.lease.CommandKind;
-import io.fencegate.client.session.lease.LeaseAnswer;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.LeaseSession;
 import io.fencegate.codecs.wire.JournalsDecoder;
 import io.fencegate.codecs.wire.StandingDecoder;
@@ -40,8 +40,9 @@ final class RegistryAdapter {
         if (outcome == null || entries == null) {
             return;
         }
-        final LeaseAnswer changed = session.due(CommandKind.CHANGE_JOURNALS, journals.clientId(), journals.requestId());
-        final LeaseAnswer response = changed != null
+        final LeaseResponse changed =
+                session.due(CommandKind.CHANGE_JOURNALS, journals.clientId(), journals.requestId());
+        final LeaseResponse response = changed != null
                 ? changed
                 : session.due(CommandKind.DESCRIBE_JOURNALS, journals.clientId(), journals.requestId());
         if (response != null) {
@@ -56,7 +57,7 @@ final class RegistryAdapter {
         }
         standing.wrap(body, 0, blockLength, version);
         final Standing read = readStanding();
-        final LeaseAnswer response =
+        final LeaseResponse response =
                 read == null ? null : session.due(CommandKind.CHECK_IN, standing.clientId(), standing.requestId());
         if (response != null) {
             response.onStanding(read);

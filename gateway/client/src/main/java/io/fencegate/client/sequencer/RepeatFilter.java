@@ -33,7 +33,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Not thread-safe.
  */
-public final class RepeatFilter implements CommandOutlet, EgressHandler {
+public final class RepeatFilter implements CommandSink, EgressHandler {
     /** How often a repeat is sent nevertheless, which updates its queue position. An older leader is asked as often. */
     static final long REFRESH_NS = TimeUnit.MINUTES.toNanos(1);
 
@@ -52,7 +52,7 @@ public final class RepeatFilter implements CommandOutlet, EgressHandler {
     private final UnsafeBuffer detachNobody = new UnsafeBuffer(new byte[IDS_END]);
     private final UnsafeBuffer view = new UnsafeBuffer();
     private final ExpandableArrayBuffer identify = new ExpandableArrayBuffer();
-    private final CommandOutlet leader;
+    private final CommandSink leader;
     private final EgressHandler handler;
     private final NanoClock clock;
     private int identifyLength;
@@ -74,7 +74,7 @@ public final class RepeatFilter implements CommandOutlet, EgressHandler {
     }
 
     /** Creates a filter that passes commands on to {@code leader}, and responses to {@code handler}. */
-    public RepeatFilter(final CommandOutlet leader, final EgressHandler handler, final NanoClock clock) {
+    public RepeatFilter(final CommandSink leader, final EgressHandler handler, final NanoClock clock) {
         this.leader = leader;
         this.handler = handler;
         this.clock = clock;

@@ -3,7 +3,7 @@ package io.fencegate.client.sequencer;
 import io.fencegate.client.link.ResponseSignal;
 
 /** What a {@link SequencerLink} needs of its session with the sequencer. Used on the client's thread. */
-interface SequencerChannel extends CommandOutlet, AutoCloseable {
+interface SequencerChannel extends CommandSink, AutoCloseable {
     /** Receives responses, or connects. Takes the monotonic clock, and returns the work count. */
     int poll(long nowNs);
 

@@ -16,12 +16,12 @@ import io.fencegate.client.login.LoginSupplier;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.LinkDelay;
 import io.fencegate.client.session.RetryTimer;
-import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.codecs.wire.KeepAliveEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.core.login.LoginRefusal;
 import io.fencegate.transport.driver.ErrorTexts;
 import io.fencegate.transport.driver.client.LeaderProbe;
+import io.fencegate.transport.wakeup.DriverAccess;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
@@ -36,7 +36,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Used on the client's thread.
  */
-public final class SequencerConnection implements SequencerChannel, CommandOutlet, AutoCloseable {
+public final class SequencerConnection implements SequencerChannel, CommandSink, AutoCloseable {
     private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MESSAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 

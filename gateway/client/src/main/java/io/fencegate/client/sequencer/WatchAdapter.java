@@ -1,8 +1,8 @@
 package io.fencegate.client.sequencer;
 
 import io.fencegate.client.session.lease.CommandKind;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseEvent;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.LeaseSession;
 import io.fencegate.client.session.lease.WatchSession;
 import io.fencegate.codecs.wire.LeaseEventDecoder;
@@ -34,7 +34,7 @@ final class WatchAdapter {
             return;
         }
         watching.wrap(body, 0, blockLength, version);
-        final LeaseAnswer response = session.due(CommandKind.WATCH, watching.clientId(), watching.requestId());
+        final LeaseResponse response = session.due(CommandKind.WATCH, watching.clientId(), watching.requestId());
         if (response != null) {
             response.onWatching(watching.revision());
         }
@@ -75,7 +75,7 @@ final class WatchAdapter {
             return;
         }
         unwatched.wrap(body, 0, blockLength, version);
-        final LeaseAnswer response = session.due(CommandKind.UNWATCH, unwatched.clientId(), unwatched.requestId());
+        final LeaseResponse response = session.due(CommandKind.UNWATCH, unwatched.clientId(), unwatched.requestId());
         if (response != null) {
             response.onDone(LeaseVerdict.CANCELLED);
         }

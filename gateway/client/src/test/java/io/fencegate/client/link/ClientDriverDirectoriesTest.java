@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.MediaDriver;
 import io.fencegate.client.EmbeddedDriver;
-import io.fencegate.codecs.wakeup.DoorbellAddress;
+import io.fencegate.transport.wakeup.DoorbellAddress;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.ServerSocketChannel;

@@ -9,9 +9,9 @@ import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.Fence;
 import io.fencegate.client.session.lease.HeldLease;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseEvent;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.LeaseSession;
 import io.fencegate.client.session.lease.SequencerLimits;
 import io.fencegate.client.session.lease.WatchNews;
@@ -117,7 +117,7 @@ class EgressAdapterTest {
     void rulesAreReadAndNoneThatAreCutShort() {
         for (final CommandKind kind : List.of(CommandKind.CHANGE_ACCESS, CommandKind.DESCRIBE_ACCESS)) {
             final LeaseCommand command = begin(kind);
-            final LeaseAnswer answer = command.answer();
+            final LeaseResponse answer = command.answer();
             final int length = encodeAccess();
             for (int cut = 0; cut < length; cut++) {
                 adapter.onMessage(buffer, 0, cut);
@@ -134,7 +134,7 @@ class EgressAdapterTest {
 
     @Test
     void aPageIsReadAndNoneThatIsCutShort() {
-        final LeaseAnswer answer = begin(CommandKind.LIST).answer();
+        final LeaseResponse answer = begin(CommandKind.LIST).answer();
         final int length = encodePage();
         for (int cut = 0; cut < length; cut++) {
             adapter.onMessage(buffer, 0, cut);
@@ -147,7 +147,7 @@ class EgressAdapterTest {
 
     @Test
     void aGrantIsReadAndNoneThatIsCutShort() {
-        final LeaseAnswer answer = begin(CommandKind.ACQUIRE).answer();
+        final LeaseResponse answer = begin(CommandKind.ACQUIRE).answer();
         encodeGranted();
         final int blockEnd = MessageHeaderEncoder.ENCODED_LENGTH + GrantedEncoder.BLOCK_LENGTH;
         for (int cut = 0; cut < blockEnd; cut++) {
@@ -182,7 +182,7 @@ class EgressAdapterTest {
                 + " WATCHES_PER_SESSION=78; ANSWERS_PER_CLIENT=76; ANSWERS_KEPT_MS=77}"
     })
     void everyOtherAnswerIsReadAndNoneThatIsCutShort(final CommandKind kind, final String told) {
-        final LeaseAnswer answer = begin(kind).answer();
+        final LeaseResponse answer = begin(kind).answer();
         final int length = encodeAnswer(kind);
         for (int cut = 0; cut < length; cut++) {
             adapter.onMessage(buffer, 0, cut);
@@ -217,14 +217,14 @@ class EgressAdapterTest {
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 1", "2, 2", "3, 2", "255, 2"})
     void noMoreKeysAreReadThanAMessageHas(final int told, final int read) {
-        final LeaseAnswer answer = begin(CommandKind.DESCRIBE_KEYS).answer();
+        final LeaseResponse answer = begin(CommandKind.DESCRIBE_KEYS).answer();
         adapter.onMessage(buffer, 0, encodeKeys(told));
         assertEquals(List.of(-5L, 6L).subList(0, read), answer.keys().fingerprints());
     }
 
     @Test
     void aFloorThatWasKeptIsReadAndNoneThatIsCutShort() {
-        final LeaseAnswer answer = begin(CommandKind.RAISE_FLOOR).answer();
+        final LeaseResponse answer = begin(CommandKind.RAISE_FLOOR).answer();
         final int length = ended(new FloorKeptEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
                 .requestId(REQUEST)
@@ -242,7 +242,7 @@ class EgressAdapterTest {
 
     @Test
     void anAnswerOfAnotherKindIsPassedOver() {
-        final LeaseAnswer answer = begin(CommandKind.RENEW).answer();
+        final LeaseResponse answer = begin(CommandKind.RENEW).answer();
         adapter.onMessage(buffer, 0, encodeGranted());
         adapter.onMessage(buffer, 0, encodeAnswer(CommandKind.DESCRIBE));
         assertFalse(answer.isFinal());
@@ -266,7 +266,7 @@ class EgressAdapterTest {
 
     @Test
     void aVerdictThatNobodyKnowsIsPassedOver() {
-        final LeaseAnswer answer = begin(CommandKind.ACQUIRE).answer();
+        final LeaseResponse answer = begin(CommandKind.ACQUIRE).answer();
         final int length = encodeRefused((short) 63);
         adapter.onMessage(buffer, 0, length);
         assertFalse(answer.isFinal());

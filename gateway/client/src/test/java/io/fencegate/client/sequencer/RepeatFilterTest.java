@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which repeats of a queued acquire reach the leader. Messages are recorded by their template IDs. */
-final class RepeatFilterTest implements CommandOutlet, EgressHandler {
+final class RepeatFilterTest implements CommandSink, EgressHandler {
     private static final int ACQUIRE = AcquireEncoder.TEMPLATE_ID;
     private static final int QUEUED = QueuedEncoder.TEMPLATE_ID;
     private static final long CLIENT = 7;

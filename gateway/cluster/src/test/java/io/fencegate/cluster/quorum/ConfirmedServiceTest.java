@@ -9,7 +9,7 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.fencegate.cluster.rules.QuorumTracker;
-import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.transport.idle.WorkCountIdleStrategy;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.Queue;

@@ -66,7 +66,7 @@ final class LateRepeatTest {
             } else {
                 tellAnother();
             }
-            log.take().forEach(line -> safety.onAnswer(line, now, () -> "seed=" + seed));
+            log.take().forEach(line -> safety.onResponse(line, now, () -> "seed=" + seed));
         }
         assertTrue(afterForgotten > 500 && unchanged > 300, "forgotten=" + afterForgotten + " kept=" + unchanged);
     }

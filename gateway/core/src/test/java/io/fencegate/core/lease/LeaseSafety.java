@@ -23,7 +23,7 @@ final class LeaseSafety {
         return tokenOfClient.getOrDefault(clientId, 1L);
     }
 
-    void onAnswer(final String line, final long now, final Supplier<String> place) {
+    void onResponse(final String line, final long now, final Supplier<String> place) {
         final Map<String, String> facts = new HashMap<>();
         final String[] words = line.split(" ");
         for (final String word : words) {

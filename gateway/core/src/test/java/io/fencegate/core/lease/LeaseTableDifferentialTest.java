@@ -86,7 +86,7 @@ final class LeaseTableDifferentialTest {
                 assertEquals(twinLog.take(), said, place);
                 assertEquals(twin.counts(), table.counts(), place);
                 said.forEach(line -> reached.add(line.split(" ")[2]));
-                said.forEach(line -> safety.onAnswer(line, now, place));
+                said.forEach(line -> safety.onResponse(line, now, place));
             }
         }
         final Set<String> rules = new TreeSet<>(List.of("DESCRIBED", "WATCHING", "UNWATCHED", "EVENT", "WATCH_ENDED"));

@@ -1,8 +1,8 @@
 package io.fencegate.proxy.backend;
 
 import io.fencegate.client.relay.Topology;
-import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.proxy.metrics.ProxyCounters;
+import io.fencegate.transport.wakeup.LocalDriver;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package io.fencegate.proxy.sequencer;
 
-import io.fencegate.client.sequencer.CommandOutlet;
+import io.fencegate.client.sequencer.CommandSink;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -91,9 +91,9 @@ final class Detacher {
     }
 
     /** Sends the commands that are due, and returns their number. */
-    int send(final CommandOutlet outlet, final long nowNs) {
+    int send(final CommandSink sink, final long nowNs) {
         int count = 0;
-        if (!isQueryAnswered && nowNs >= queryDueNs && trySend(outlet, NO_CLIENT)) {
+        if (!isQueryAnswered && nowNs >= queryDueNs && trySend(sink, NO_CLIENT)) {
             // The sequencer counts each refusal, so an older one is asked less and less often.
             queryDueNs = nowNs + queryPauseNs;
             queryPauseNs *= 2;
@@ -107,7 +107,7 @@ final class Detacher {
         }
         for (; !unsent.isEmpty() && inFlight.size() < IN_FLIGHT_MAX; count++) {
             final Long clientId = unsent.iterator().next();
-            if (!trySend(outlet, clientId)) {
+            if (!trySend(sink, clientId)) {
                 break;
             }
             unsent.remove(clientId);
@@ -116,9 +116,9 @@ final class Detacher {
         return count;
     }
 
-    private boolean trySend(final CommandOutlet outlet, final long clientId) {
+    private boolean trySend(final CommandSink sink, final long clientId) {
         final DirectBuffer command = Messages.detach(clientId, requestId);
-        return outlet.offer(command, 0, command.capacity()) > 0;
+        return sink.offer(command, 0, command.capacity()) > 0;
     }
 
     /** Takes a response that belongs to no client's request. */

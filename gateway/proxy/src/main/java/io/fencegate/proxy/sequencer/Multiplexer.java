@@ -1,6 +1,6 @@
 package io.fencegate.proxy.sequencer;
 
-import io.fencegate.client.sequencer.CommandOutlet;
+import io.fencegate.client.sequencer.CommandSink;
 import io.fencegate.codecs.wire.DetachDecoder;
 import io.fencegate.codecs.wire.HolderIdentityDecoder;
 import io.fencegate.codecs.wire.IdentifyDecoder;
@@ -44,7 +44,7 @@ final class Multiplexer {
     private final DirectBuffer command = new UnsafeBuffer();
     private final DirectBuffer response = new UnsafeBuffer();
     private final Detacher detacher = new Detacher();
-    private final CommandOutlet outlet;
+    private final CommandSink sink;
     private final Backlog backlog;
     private final SendQueue queue;
     private final RequestTable requests;
@@ -61,8 +61,8 @@ final class Multiplexer {
     private boolean isConnected;
     private boolean isRetired;
 
-    Multiplexer(final CommandOutlet outlet, final Backlog backlog) {
-        this.outlet = outlet;
+    Multiplexer(final CommandSink sink, final Backlog backlog) {
+        this.sink = sink;
         this.backlog = backlog;
         queue = new SendQueue(backlog);
         requests = new RequestTable(queue, detacher);
@@ -144,7 +144,7 @@ final class Multiplexer {
             return 0;
         }
         final int window = detacher.isSupported() ? SendQueue.WINDOW : SendQueue.SMALL_WINDOW;
-        int count = detacher.send(outlet, nowNs);
+        int count = detacher.send(sink, nowNs);
         if (heldRenewals > 0) {
             return count;
         }
@@ -159,12 +159,12 @@ final class Multiplexer {
     private boolean trySend(final Request request) {
         final boolean needsLabel = request.isAcquire() && !request.isConfirmed;
         if (identify == null || needsLabel && !identify.equals(request.identify)) {
-            if (outlet.offer(request.identify, 0, request.identify.capacity()) < 0) {
+            if (sink.offer(request.identify, 0, request.identify.capacity()) < 0) {
                 return false;
             }
             identify = request.identify;
         }
-        return outlet.offer(request.command, 0, request.command.capacity()) > 0;
+        return sink.offer(request.command, 0, request.command.capacity()) > 0;
     }
 
     /** Takes a message from the sequencer. */

@@ -6,10 +6,10 @@ import io.fencegate.core.grant.Sealer;
 import io.fencegate.replica.state.AckTracker;
 import io.fencegate.replica.state.LeaderRules;
 import io.fencegate.replica.state.ReplicaState;
+import io.fencegate.storage.flow.EventLoopCounters;
 import io.fencegate.storage.flow.GatewayRules;
 import io.fencegate.storage.flow.RulesContext;
-import io.fencegate.storage.flow.Tally;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.SessionLimits;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -53,8 +53,8 @@ public final class Leadership {
             final ReplicaState state,
             final LeaderMemory memory,
             final Settings settings,
-            final Outlet responses,
-            final Tally counters,
+            final ResponseSink responses,
+            final EventLoopCounters counters,
             final BooleanSupplier isLowOnSpace,
             final LongSupplier spareLength) {
         state.checkEndsWithLog();

@@ -6,7 +6,7 @@ import io.fencegate.replica.log.Leadership;
 import io.fencegate.replica.log.LogAdapter;
 import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.transfer.LeaderStatus;
-import io.fencegate.storage.line.ResourceInquiry;
+import io.fencegate.storage.eventloop.ResourceInquiry;
 import io.fencegate.storage.replay.ReplayBounds;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;

@@ -12,7 +12,7 @@ import io.fencegate.replica.transfer.JournalSeeding;
 import io.fencegate.storage.GatewayAgents;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.storage.PartitionFile;
-import io.fencegate.storage.line.GatewayFacts;
+import io.fencegate.storage.eventloop.GatewayFacts;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.recovery.ScopeMismatchException;
 import io.fencegate.storage.replay.ReplayBounds;

@@ -16,7 +16,7 @@ import io.fencegate.replica.transfer.JournalSeeding;
 import io.fencegate.replica.transfer.JournalServer;
 import io.fencegate.replica.transfer.MemberJournalFiles;
 import io.fencegate.replica.transfer.Peers;
-import io.fencegate.storage.line.EventLoopAgent;
+import io.fencegate.storage.eventloop.EventLoopAgent;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

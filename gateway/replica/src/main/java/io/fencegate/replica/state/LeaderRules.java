@@ -1,14 +1,14 @@
 package io.fencegate.replica.state;
 
 import io.fencegate.core.fence.FenceTable;
+import io.fencegate.storage.flow.EventLoopCounters;
 import io.fencegate.storage.flow.GatewayRules;
 import io.fencegate.storage.flow.RequestHandler;
 import io.fencegate.storage.flow.RulesContext;
 import io.fencegate.storage.flow.ServingRules;
-import io.fencegate.storage.flow.Tally;
-import io.fencegate.storage.session.Answer;
-import io.fencegate.storage.session.AnswerKind;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.PendingResponse;
+import io.fencegate.storage.session.ResponseKind;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
@@ -24,7 +24,7 @@ public final class LeaderRules implements GatewayRules {
     private final ServingRules rules;
     private final Proposals proposals;
     private final FenceTable committed;
-    private final Outlet responses;
+    private final ResponseSink responses;
 
     /**
      * Creates the rules for one period of leadership.
@@ -38,8 +38,8 @@ public final class LeaderRules implements GatewayRules {
             final Proposals proposals,
             final FenceTable committed,
             final SessionLimits limits,
-            final Outlet responses,
-            final Tally counters) {
+            final ResponseSink responses,
+            final EventLoopCounters counters) {
         this.proposals = proposals;
         this.committed = committed;
         this.responses = responses;
@@ -48,7 +48,7 @@ public final class LeaderRules implements GatewayRules {
 
     @Override
     public void onRequests(final Session session, final int responseCount) {
-        session.answers().holdNewest(responseCount, proposals.requestBarrier());
+        session.responses().holdNewest(responseCount, proposals.requestBarrier());
     }
 
     @Override
@@ -72,8 +72,8 @@ public final class LeaderRules implements GatewayRules {
     }
 
     @Override
-    public Outlet outlet() {
-        return rules.outlet();
+    public ResponseSink sink() {
+        return rules.sink();
     }
 
     @Override
@@ -92,13 +92,14 @@ public final class LeaderRules implements GatewayRules {
     }
 
     /** Only the committed table has locators. Its last record is the one that the read found, or a newer one. */
-    private Outlet.Result onResponse(final Session session, final Answer response, final long durablePosition) {
-        if (response.kind() == AnswerKind.LAST_RECORD && response.record().locator() == 0) {
+    private ResponseSink.Result onResponse(
+            final Session session, final PendingResponse response, final long durablePosition) {
+        if (response.kind() == ResponseKind.LAST_RECORD && response.record().locator() == 0) {
             response.refreshLastRecord(committed);
             if (response.record().position() > durablePosition) {
-                return Outlet.Result.WAITS;
+                return ResponseSink.Result.WAITS;
             }
         }
-        return responses.onAnswer(session, response, durablePosition);
+        return responses.onResponse(session, response, durablePosition);
     }
 }

@@ -65,8 +65,8 @@ final class ServiceAllocationTest {
             0,
             (memberId, reason, message, cause) -> fail(message, cause),
             counters.progress());
-    private final Outlet holder = new Outlet(101);
-    private final Outlet other = new Outlet(102);
+    private final Sink holder = new Sink(101);
+    private final Sink other = new Sink(102);
 
     private final Message acquire = new Message(commands -> commands.acquire(HOLDER, 0, 1000, 0, "orders/7"));
     private final Message contend = new Message(commands -> commands.acquire(OTHER, 0, 1000, 0, "orders/7"));
@@ -147,7 +147,7 @@ final class ServiceAllocationTest {
         }
     }
 
-    private void say(final Outlet session, final Message message) {
+    private void say(final Sink session, final Message message) {
         cluster.logPosition += 128;
         service.onSessionMessage(session, now, message.bytes, 0, message.length, null);
     }
@@ -181,7 +181,7 @@ final class ServiceAllocationTest {
     }
 
     /** A session that copies what it is offered, as a term buffer does, and counts it by template. */
-    private static final class Outlet implements ClientSession {
+    private static final class Sink implements ClientSession {
         private final long id;
         private final UnsafeBuffer term = new UnsafeBuffer(new byte[2048]);
         private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -189,7 +189,7 @@ final class ServiceAllocationTest {
         private final long[] counts = new long[TEMPLATES];
         private long token;
 
-        Outlet(final long id) {
+        Sink(final long id) {
             this.id = id;
         }
 

@@ -7,7 +7,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.transport.idle.WorkCountIdleStrategy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,8 +8,8 @@ import io.aeron.exceptions.DriverTimeoutException;
 import io.aeron.exceptions.RegistrationException;
 import io.fencegate.codecs.GatewayStreams;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.line.ClientChannel;
-import io.fencegate.storage.line.Handover;
+import io.fencegate.storage.eventloop.ClientChannel;
+import io.fencegate.storage.eventloop.Handover;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.transport.driver.ImagesInUse;
@@ -321,11 +321,11 @@ public final class AdmissionAgent implements Agent {
             inUse.remove(channel.requests());
             if (channel.end() == SessionEnd.GATEWAY_CLOSED) {
                 // The driver disconnects all clients when the gateway is gone. Rejecting each would be slow.
-                channel.answers().close();
+                channel.responses().close();
             } else {
                 // A client whose responses were blocked has already used up the timeout.
                 final long timeoutNs = channel.end() == SessionEnd.ANSWERS_BLOCKED ? 0 : limits.answerTimeoutNs();
-                closer.add(channel.answers(), channel.read(), group, timeoutNs, clock.nanoTime());
+                closer.add(channel.responses(), channel.read(), group, timeoutNs, clock.nanoTime());
                 reject(channel.requests(), channel.end().name());
             }
             work++;

@@ -2,8 +2,8 @@ package io.fencegate.storage.admission;
 
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
-import io.fencegate.storage.line.ClientChannel;
-import io.fencegate.storage.line.Handover;
+import io.fencegate.storage.eventloop.ClientChannel;
+import io.fencegate.storage.eventloop.Handover;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.storage.trunk.Trunk;

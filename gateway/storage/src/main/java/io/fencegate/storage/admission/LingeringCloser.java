@@ -1,7 +1,7 @@
 package io.fencegate.storage.admission;
 
 import io.aeron.ExclusivePublication;
-import io.fencegate.storage.line.ReadPosition;
+import io.fencegate.storage.eventloop.ReadPosition;
 import java.util.ArrayList;
 import org.agrona.collections.ArrayListUtil;
 

@@ -4,7 +4,7 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.core.login.LoginHello;
-import io.fencegate.storage.line.GatewayCounters;
+import io.fencegate.storage.eventloop.GatewayCounters;
 import io.fencegate.storage.trunk.StreamLogins;
 import io.fencegate.storage.trunk.TrunkStream;
 import java.security.SecureRandom;

@@ -6,7 +6,7 @@ import io.aeron.Image;
 import io.aeron.exceptions.RegistrationException;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
-import io.fencegate.storage.line.ReadPosition;
+import io.fencegate.storage.eventloop.ReadPosition;
 import io.fencegate.storage.session.LoginAttempt;
 import io.fencegate.storage.trunk.Trunk;
 

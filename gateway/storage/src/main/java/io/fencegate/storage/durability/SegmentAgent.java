@@ -20,12 +20,12 @@ public final class SegmentAgent implements Agent {
     private static final long REST_US = 100;
 
     private final Journal journal;
-    private final JournalTally counters;
+    private final JournalCounters counters;
     private final NanoClock clock;
     private volatile long positionSeen;
     private volatile long syncedPositionSeen;
 
-    public SegmentAgent(final Journal journal, final JournalTally counters, final NanoClock clock) {
+    public SegmentAgent(final Journal journal, final JournalCounters counters, final NanoClock clock) {
         this.journal = journal;
         this.counters = counters;
         this.clock = clock;

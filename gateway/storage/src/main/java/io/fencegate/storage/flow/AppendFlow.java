@@ -7,9 +7,9 @@ import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.RecordRef;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Answer;
 import io.fencegate.storage.session.BatchHeader;
 import io.fencegate.storage.session.BatchProgress;
+import io.fencegate.storage.session.PendingResponse;
 import io.fencegate.storage.session.Session;
 
 /**
@@ -27,14 +27,18 @@ final class AppendFlow {
     private final Recorder recorder;
     private final WriteCheck writes;
     private final RefusalAudit refusals;
-    private final Tally counters;
+    private final EventLoopCounters counters;
     private final SnapshotQuota quota;
     private long nowNs;
 
     /** Whether the batch that is being completed goes to the disk reserve. */
     private boolean isInReserve;
 
-    AppendFlow(final RulesContext context, final WriteCheck writes, final RefusalAudit refusals, final Tally counters) {
+    AppendFlow(
+            final RulesContext context,
+            final WriteCheck writes,
+            final RefusalAudit refusals,
+            final EventLoopCounters counters) {
         this.writes = writes;
         this.refusals = refusals;
         this.counters = counters;
@@ -191,7 +195,7 @@ final class AppendFlow {
     private void respond(
             final Session session, final Verdict verdict, final AppendRequest last, final StagingBuffer staging) {
         final BatchHeader batch = last.header();
-        final Answer response = session.answers().reserve();
+        final PendingResponse response = session.responses().reserve();
         if (verdict == Verdict.ACCEPTED) {
             accept(response, batch, last.isFirst() ? last.records() : staging.records());
         } else if (verdict == Verdict.DUPLICATE) {
@@ -201,11 +205,11 @@ final class AppendFlow {
             writes.explain(response, batch.handle(), batch.token());
             refusals.onBatch(verdict, session, batch, lastPayloadCrc(last));
         }
-        session.answers().add();
+        session.responses().add();
         counters.count(verdict);
     }
 
-    private void accept(final Answer response, final BatchHeader batch, final AppendRecords records) {
+    private void accept(final PendingResponse response, final BatchHeader batch, final AppendRecords records) {
         final long position = append(batch, records);
         if (isInReserve) {
             quota.onAccepted(batch);

@@ -51,7 +51,7 @@ public final class DutyCycle {
 
     private final ConnectionList connections = new ConnectionList();
 
-    private final Tally counters;
+    private final EventLoopCounters counters;
 
     private GatewayRules rules;
     private int directCount;
@@ -71,7 +71,7 @@ public final class DutyCycle {
      * @param rules the rules until {@link #setRules(GatewayRules, long)} replaces them
      * @param nowNs the time of a monotonic clock
      */
-    public DutyCycle(final GatewayRules rules, final Tally counters, final long nowNs) {
+    public DutyCycle(final GatewayRules rules, final EventLoopCounters counters, final long nowNs) {
         this.rules = rules;
 
         this.counters = counters;
@@ -132,7 +132,7 @@ public final class DutyCycle {
      */
     public int awaitLoneClient(final int attempts) {
         if (connections.activeCount() != 1
-                || connections.get(0).session().answers().size() > 0) {
+                || connections.get(0).session().responses().size() > 0) {
             return 0;
         }
         final SessionConnection connection = connections.get(0);
@@ -210,15 +210,15 @@ public final class DutyCycle {
         final Session session = connection.session();
         final int recordsMax = rules.recordsMax();
         final boolean isAllRead = session.isRead() && recordsMax > 0;
-        final int pending = session.answers().size();
+        final int pending = session.responses().size();
         int fragments = 0;
         if (isAllRead) {
             fragments = connection.poll(Math.min(FRAGMENTS_PER_CYCLE, recordsMax), RequestFilter.ALL);
         } else if (session.isRead()) {
             fragments = connection.poll(1, rules.hasRoomForFence() ? RequestFilter.NO_WRITE : RequestFilter.NO_RECORD);
         }
-        if (session.answers().size() > pending) {
-            rules.onRequests(session, session.answers().size() - pending);
+        if (session.responses().size() > pending) {
+            rules.onRequests(session, session.responses().size() - pending);
         }
         // A session that is held back by the gateway must not time out as silent.
         if (fragments > 0 || !isAllRead) {
@@ -228,7 +228,7 @@ public final class DutyCycle {
     }
 
     private boolean isIdle(final Session session) {
-        return session.answers().size() == 0 && session.silentNs(nowNs) > IDLE_AFTER_NS;
+        return session.responses().size() == 0 && session.silentNs(nowNs) > IDLE_AFTER_NS;
     }
 
     /** Sends the responses that are ready, and returns their number. */
@@ -240,7 +240,7 @@ public final class DutyCycle {
         for (int i = 0; i < connections.activeCount(); i++) {
             final SessionConnection connection = connections.get(i);
             final Session session = connection.session();
-            if (session.answers().size() > 0) {
+            if (session.responses().size() > 0) {
                 connection.selectForResponses();
                 work += release(session, durablePosition, fenceOffsetSynced);
             }
@@ -251,7 +251,7 @@ public final class DutyCycle {
     /** Returns whether every request that was read has had its response sent. */
     public boolean isDrained() {
         for (int i = 0; i < connections.size(); i++) {
-            if (connections.get(i).session().answers().size() > 0) {
+            if (connections.get(i).session().responses().size() > 0) {
                 return false;
             }
         }
@@ -297,11 +297,11 @@ public final class DutyCycle {
     }
 
     private int release(final Session session, final long durablePosition, final long fenceOffsetSynced) {
-        final int sent = session.answers().release(session, durablePosition, fenceOffsetSynced, rules.outlet());
+        final int sent = session.responses().release(session, durablePosition, fenceOffsetSynced, rules.sink());
         if (sent > 0) {
             session.unblocked();
         }
-        if (session.answers().isBlocked() && session.blocked(nowNs)) {
+        if (session.responses().isBlocked() && session.blocked(nowNs)) {
             counters.countBackPressure();
         }
         return sent;

@@ -3,7 +3,7 @@ package io.fencegate.storage.flow;
 import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.PendingResponse;
 import io.fencegate.storage.session.Session;
 
 /**
@@ -15,9 +15,9 @@ import io.fencegate.storage.session.Session;
 final class FirstBatchFlow {
     private final RulesContext context;
     private final AppendFlow appends;
-    private final Tally counters;
+    private final EventLoopCounters counters;
 
-    FirstBatchFlow(final RulesContext context, final AppendFlow appends, final Tally counters) {
+    FirstBatchFlow(final RulesContext context, final AppendFlow appends, final EventLoopCounters counters) {
         this.context = context;
         this.appends = appends;
         this.counters = counters;
@@ -31,7 +31,7 @@ final class FirstBatchFlow {
     }
 
     /** Appends the batch if it can, and then changes the open's response. */
-    void onFenceRaised(final Session session, final Answer open, final AppendRequest batch) {
+    void onFenceRaised(final Session session, final PendingResponse open, final AppendRequest batch) {
         if (!isFenceDurableWithRecords(open)) {
             return;
         }
@@ -54,7 +54,7 @@ final class FirstBatchFlow {
      * Nobody may see a record before its fence, or a ceiling above it, is durable. A synced record follows its fence in
      * the journal.
      */
-    private boolean isFenceDurableWithRecords(final Answer open) {
+    private boolean isFenceDurableWithRecords(final PendingResponse open) {
         return context.isDurableOnceSynced()
                 || open.isFenceDurable(context.synced().fenceOffsetSynced());
     }

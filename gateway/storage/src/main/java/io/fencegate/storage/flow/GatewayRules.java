@@ -1,6 +1,6 @@
 package io.fencegate.storage.flow;
 
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 
@@ -37,7 +37,7 @@ public interface GatewayRules {
     boolean hasRoomForFence();
 
     /** Returns the sink for responses that are ready, which is always the same object. */
-    Outlet outlet();
+    ResponseSink sink();
 
     /** Returns the journal position up to which records are durable at the gateway's level. */
     long durablePosition();

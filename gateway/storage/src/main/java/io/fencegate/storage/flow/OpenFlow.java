@@ -5,8 +5,8 @@ import io.fencegate.core.fence.IssuerBinding;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Answer;
 import io.fencegate.storage.session.FenceProof;
+import io.fencegate.storage.session.PendingResponse;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.Sessions;
 
@@ -105,7 +105,8 @@ final class OpenFlow {
      * Raises the fence if the token is higher, and returns whether it was. The response waits until that fence, or a
      * ceiling, is durable.
      */
-    boolean accept(final Session session, final Answer response, final long correlationId, final OpenRequest open) {
+    boolean accept(
+            final Session session, final PendingResponse response, final long correlationId, final OpenRequest open) {
         int handle = fences.find(open);
         final long fenceOffset;
         final boolean isHigher = handle == FenceTable.NO_HANDLE || open.token() > fences.token(handle);
@@ -131,7 +132,7 @@ final class OpenFlow {
     }
 
     /** Completes and journals a refusal. */
-    void refuse(final Session session, final Answer response, final OpenRequest open) {
+    void refuse(final Session session, final PendingResponse response, final OpenRequest open) {
         final Verdict verdict = response.verdict();
         if (!verdict.isAudited()) {
             return;

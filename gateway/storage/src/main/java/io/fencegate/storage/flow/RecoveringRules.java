@@ -4,8 +4,8 @@ import io.fencegate.codecs.WireTemplates;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Answer;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.PendingResponse;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import org.agrona.DirectBuffer;
@@ -15,11 +15,11 @@ import org.agrona.DirectBuffer;
  * session is established, and every other request is malformed. Event loop only.
  */
 public final class RecoveringRules implements GatewayRules, RequestHandler {
-    private final Outlet sink;
-    private final Tally counters;
+    private final ResponseSink sink;
+    private final EventLoopCounters counters;
     private long cycleStartNs;
 
-    public RecoveringRules(final Outlet sink, final Tally counters) {
+    public RecoveringRules(final ResponseSink sink, final EventLoopCounters counters) {
         this.sink = sink;
         this.counters = counters;
     }
@@ -97,7 +97,7 @@ public final class RecoveringRules implements GatewayRules, RequestHandler {
     }
 
     @Override
-    public Outlet outlet() {
+    public ResponseSink sink() {
         return sink;
     }
 
@@ -117,9 +117,9 @@ public final class RecoveringRules implements GatewayRules, RequestHandler {
     }
 
     private void refuse(final Session session, final Verdict verdict, final long correlationId, final int templateId) {
-        final Answer response = session.answers().reserve();
+        final PendingResponse response = session.responses().reserve();
         response.requestRefused(verdict, correlationId, templateId);
-        session.answers().add();
+        session.responses().add();
         counters.count(verdict);
     }
 }

@@ -4,8 +4,8 @@ import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Answer;
 import io.fencegate.storage.session.BatchHeader;
+import io.fencegate.storage.session.PendingResponse;
 import io.fencegate.storage.session.PendingWrite;
 import io.fencegate.storage.session.RefusalLimit;
 import io.fencegate.storage.session.Session;
@@ -18,11 +18,15 @@ final class RefusalAudit {
     private final FenceTable fences;
     private final Recorder recorder;
     private final RefusalLimit limit;
-    private final Tally counters;
+    private final EventLoopCounters counters;
     private final RefusedRequest refusal = new RefusedRequest();
     private long nowNs;
 
-    RefusalAudit(final FenceTable fences, final Recorder recorder, final RefusalLimit limit, final Tally counters) {
+    RefusalAudit(
+            final FenceTable fences,
+            final Recorder recorder,
+            final RefusalLimit limit,
+            final EventLoopCounters counters) {
         this.counters = counters;
         this.fences = fences;
         this.recorder = recorder;
@@ -54,7 +58,7 @@ final class RefusalAudit {
     }
 
     /** Journals an open that was overtaken by another while its fence was being synced. */
-    void onOvertakenOpen(final Session session, final Answer response, final int handle) {
+    void onOvertakenOpen(final Session session, final PendingResponse response, final int handle) {
         refusal.request(response.verdict(), response.token(), 0, session.clientId());
         appendIfAllowed(session, handle);
     }

@@ -9,8 +9,8 @@ import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Answer;
 import io.fencegate.storage.session.FenceProof;
+import io.fencegate.storage.session.PendingResponse;
 import io.fencegate.storage.session.ResponseQueue;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
@@ -38,14 +38,14 @@ final class RequestProcessor implements RequestHandler {
     private final TrimFlow trims;
     private final Recorder recorder;
     private final RefusalAudit refusals;
-    private final Tally counters;
+    private final EventLoopCounters counters;
 
     RequestProcessor(
             final Sessions sessions,
             final RulesContext context,
             final FenceProof proof,
             final RefusalAudit refusals,
-            final Tally counters) {
+            final EventLoopCounters counters) {
         this.sessions = sessions;
 
         this.refusals = refusals;
@@ -70,11 +70,11 @@ final class RequestProcessor implements RequestHandler {
     @Override
     public void onHello(
             final Session session, final long correlationId, final long clientId, final int protocolVersion) {
-        final Answer response = session.answers().reserve();
+        final PendingResponse response = session.responses().reserve();
         final int version = SchemaHistory.WIRE.negotiate(protocolVersion);
         if (session.state() != SessionState.HELLO_AWAITED || !SchemaHistory.WIRE.reads(version)) {
             refuseRequest(session, response, Verdict.MALFORMED, correlationId, WireTemplates.HELLO);
-        } else if (session.answers().isFull()) {
+        } else if (session.responses().isFull()) {
             refuseRequest(session, response, Verdict.OVERLOADED, correlationId, WireTemplates.HELLO);
         } else if (!session.isRelayed() && !sessions.hasRoom()) {
             refuseRequest(session, response, Verdict.SESSION_LIMIT, correlationId, WireTemplates.HELLO);
@@ -83,7 +83,7 @@ final class RequestProcessor implements RequestHandler {
             sessions.establish(session, numbers.next(), clientId);
             session.protocolVersion(version);
             response.welcome(correlationId);
-            session.answers().add();
+            session.responses().add();
         }
     }
 
@@ -128,8 +128,8 @@ final class RequestProcessor implements RequestHandler {
     /** {@code batch} is null for a plain open. */
     private void open(
             final Session session, final long correlationId, final OpenRequest open, final AppendRequest batch) {
-        final ResponseQueue responses = session.answers();
-        final Answer response = responses.reserve();
+        final ResponseQueue responses = session.responses();
+        final PendingResponse response = responses.reserve();
         final Verdict refusal = opens.isWellFormed(open.token()) ? refusalOfName(session, open) : Verdict.MALFORMED;
         final Verdict verdict = refusal == null ? opens.decide(session, open) : refusal;
         if (verdict == Verdict.OPENED) {
@@ -152,8 +152,8 @@ final class RequestProcessor implements RequestHandler {
         if (refusesBeforeHello(session, WireTemplates.WRITE)) {
             return;
         }
-        final ResponseQueue responses = session.answers();
-        final Answer response = responses.reserve();
+        final ResponseQueue responses = session.responses();
+        final PendingResponse response = responses.reserve();
         final Verdict verdict = decideWrite(session, write);
         if (verdict == Verdict.ACCEPTED) {
             accept(response, write);
@@ -169,7 +169,7 @@ final class RequestProcessor implements RequestHandler {
     @Override
     public void onUseWriteRuns(final Session session) {
         if (!refusesBeforeHello(session, WireTemplates.USE_WRITE_RUNS)) {
-            session.answers().useRuns();
+            session.responses().useRuns();
         }
     }
 
@@ -209,8 +209,8 @@ final class RequestProcessor implements RequestHandler {
     @Override
     public void onTrim(final Session session, final TrimRequest trim) {
         if (!refusesBeforeHello(session, WireTemplates.TRIM)) {
-            counters.count(trims.onTrim(session, session.answers().reserve(), trim));
-            session.answers().add();
+            counters.count(trims.onTrim(session, session.responses().reserve(), trim));
+            session.responses().add();
         }
     }
 
@@ -244,7 +244,7 @@ final class RequestProcessor implements RequestHandler {
             return;
         }
         final Verdict refusal;
-        if (session.answers().isFull()) {
+        if (session.responses().isFull()) {
             refusal = Verdict.OVERLOADED;
         } else if (writes.isReassigned(session, handle)) {
             // UNKNOWN_RESOURCE would claim that the resource has no record.
@@ -261,7 +261,7 @@ final class RequestProcessor implements RequestHandler {
             final int templateId,
             final Verdict refusal,
             final int handle) {
-        final Answer response = session.answers().reserve();
+        final PendingResponse response = session.responses().reserve();
         if (refusal != null) {
             refuseRequest(session, response, refusal, correlationId, templateId);
         } else if (!writes.isKnown(handle)) {
@@ -273,13 +273,13 @@ final class RequestProcessor implements RequestHandler {
             if (response.verdict() == Verdict.NO_RECORD) {
                 counters.count(Verdict.NO_RECORD);
             }
-            session.answers().add();
+            session.responses().add();
         }
     }
 
     @Override
     public void onMalformed(final Session session, final long correlationId, final int templateId) {
-        refuseRequest(session, session.answers().reserve(), Verdict.MALFORMED, correlationId, templateId);
+        refuseRequest(session, session.responses().reserve(), Verdict.MALFORMED, correlationId, templateId);
     }
 
     @Override
@@ -308,7 +308,7 @@ final class RequestProcessor implements RequestHandler {
         if (!ResourceName.isValid(request.nameBuffer(), request.nameOffset(), request.nameLength())) {
             return Verdict.MALFORMED;
         }
-        if (session.answers().isFull()) {
+        if (session.responses().isFull()) {
             return Verdict.OVERLOADED;
         }
         final boolean mayUse = session.mayUse(request.nameBuffer(), request.nameOffset(), request.nameLength());
@@ -327,7 +327,7 @@ final class RequestProcessor implements RequestHandler {
         return writes.decide(session, write, hasRoom);
     }
 
-    private void accept(final Answer response, final WriteRequest write) {
+    private void accept(final PendingResponse response, final WriteRequest write) {
         final long position = recorder.appendAccepted(write);
         counters.accepted(write.payloadLength());
         record.set(
@@ -340,7 +340,7 @@ final class RequestProcessor implements RequestHandler {
     }
 
     private void refuseWrite(
-            final Session session, final Answer response, final Verdict verdict, final WriteRequest write) {
+            final Session session, final PendingResponse response, final Verdict verdict, final WriteRequest write) {
         response.writeRefused(verdict, write.handle(), write.token(), write.sequence());
         writes.explain(response, write.handle(), write.token());
         refusals.onWrite(verdict, session, write);
@@ -348,12 +348,12 @@ final class RequestProcessor implements RequestHandler {
 
     private void refuseRequest(
             final Session session,
-            final Answer response,
+            final PendingResponse response,
             final Verdict verdict,
             final long correlationId,
             final int templateId) {
         response.requestRefused(verdict, correlationId, templateId);
-        session.answers().add();
+        session.responses().add();
         counters.count(verdict);
     }
 }

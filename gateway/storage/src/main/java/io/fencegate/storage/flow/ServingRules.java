@@ -1,19 +1,19 @@
 package io.fencegate.storage.flow;
 
 import io.fencegate.core.fence.FenceTable;
-import io.fencegate.storage.session.Answer;
-import io.fencegate.storage.session.AnswerKind;
 import io.fencegate.storage.session.FenceProof;
 import io.fencegate.storage.session.OpenGate;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.PendingResponse;
 import io.fencegate.storage.session.RefusalLimit;
+import io.fencegate.storage.session.ResponseKind;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.storage.session.Sessions;
 
 /** The rules of a serving gateway: requests are decided, and responses wait until what they report is durable. */
-public final class ServingRules implements GatewayRules, Outlet {
+public final class ServingRules implements GatewayRules, ResponseSink {
     private final FenceTable fences;
     private final Recorder recorder;
     private final SyncProgress synced;
@@ -22,8 +22,8 @@ public final class ServingRules implements GatewayRules, Outlet {
     private final Sessions sessions;
     private final RequestProcessor processor;
     private final OpenGate opens;
-    private final Outlet sink;
-    private final Tally counters;
+    private final ResponseSink sink;
+    private final EventLoopCounters counters;
     private long durablePositionLast;
 
     /**
@@ -32,7 +32,10 @@ public final class ServingRules implements GatewayRules, Outlet {
      * @param sink encodes the responses that are ready; it turns a read into a refusal if its record is unreadable
      */
     public ServingRules(
-            final RulesContext context, final SessionLimits limits, final Outlet sink, final Tally counters) {
+            final RulesContext context,
+            final SessionLimits limits,
+            final ResponseSink sink,
+            final EventLoopCounters counters) {
         this.sink = sink;
         this.counters = counters;
         sessions = new Sessions(limits.sessionsMax());
@@ -70,7 +73,7 @@ public final class ServingRules implements GatewayRules, Outlet {
     }
 
     @Override
-    public Outlet outlet() {
+    public ResponseSink sink() {
         return this;
     }
 
@@ -96,23 +99,24 @@ public final class ServingRules implements GatewayRules, Outlet {
     }
 
     @Override
-    public Result onAnswer(final Session session, final Answer response, final long durablePosition) {
-        return response.kind() == AnswerKind.WRITE_ACCEPTED
-                ? sink.onAnswer(session, response, durablePosition)
-                : opens.onAnswer(session, response, durablePosition);
+    public Result onResponse(final Session session, final PendingResponse response, final long durablePosition) {
+        return response.kind() == ResponseKind.WRITE_ACCEPTED
+                ? sink.onResponse(session, response, durablePosition)
+                : opens.onResponse(session, response, durablePosition);
     }
 
-    private Outlet.Result sendAndCount(final Session session, final Answer response, final long durablePosition) {
-        final boolean isRead = response.kind() == AnswerKind.LAST_RECORD;
-        final Outlet.Result result = sink.onAnswer(session, response, durablePosition);
+    private ResponseSink.Result sendAndCount(
+            final Session session, final PendingResponse response, final long durablePosition) {
+        final boolean isRead = response.kind() == ResponseKind.LAST_RECORD;
+        final ResponseSink.Result result = sink.onResponse(session, response, durablePosition);
         // Only now is it known whether the record could be read.
-        if (isRead && (result == Outlet.Result.SENT || response.kind() != AnswerKind.LAST_RECORD)) {
+        if (isRead && (result == ResponseSink.Result.SENT || response.kind() != ResponseKind.LAST_RECORD)) {
             counters.count(response.verdict());
         }
         return result;
     }
 
-    private void onOpenDecided(final Session session, final Answer response, final int handle) {
+    private void onOpenDecided(final Session session, final PendingResponse response, final int handle) {
         counters.count(response.verdict());
         if (!response.verdict().isSuccess() && handle != FenceTable.NO_HANDLE) {
             refusals.onOvertakenOpen(session, response, handle);

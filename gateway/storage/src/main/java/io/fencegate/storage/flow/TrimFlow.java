@@ -2,7 +2,7 @@ package io.fencegate.storage.flow;
 
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.PendingResponse;
 import io.fencegate.storage.session.Session;
 
 /** Decides and journals trims. Event loop only; does not allocate. */
@@ -20,7 +20,7 @@ final class TrimFlow {
     }
 
     /** Fills in the response, and returns its verdict. */
-    Verdict onTrim(final Session session, final Answer response, final TrimRequest trim) {
+    Verdict onTrim(final Session session, final PendingResponse response, final TrimRequest trim) {
         final Verdict verdict = decide(session, trim);
         final boolean reportsOffset = verdict == Verdict.ACCEPTED || verdict == Verdict.OFFSET_MISMATCH;
         final long offsetNext = reportsOffset ? fences.offsetNext(trim.handle()) : 0;

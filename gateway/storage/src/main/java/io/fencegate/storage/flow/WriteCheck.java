@@ -5,7 +5,7 @@ import io.fencegate.core.fence.RecordRef;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.PendingResponse;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.Sessions;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -47,7 +47,7 @@ final class WriteCheck {
         if (!opens.isWellFormed(write.token()) || write.sequence() <= 0) {
             return Verdict.MALFORMED;
         }
-        if (session.answers().isFull()) {
+        if (session.responses().isFull()) {
             return Verdict.OVERLOADED;
         }
         Verdict verdict = fences.checkWrite(session.number(), write, hasRoom);
@@ -83,7 +83,7 @@ final class WriteCheck {
     }
 
     /** Acknowledges a sequence that was accepted before. */
-    void duplicate(final Answer response, final int handle, final long token, final long sequence) {
+    void duplicate(final PendingResponse response, final int handle, final long token, final long sequence) {
         fences.lastRecord(handle, record);
         response.writeAccepted(Verdict.DUPLICATE, handle, token, sequence, record.position());
         if (sequence == fences.sequenceLast(handle)) {
@@ -92,7 +92,7 @@ final class WriteCheck {
     }
 
     /** Adds to a refusal the fence, sequence or offset that caused it. */
-    void explain(final Answer response, final int handle, final long token) {
+    void explain(final PendingResponse response, final int handle, final long token) {
         final Verdict verdict = response.verdict();
         if (verdict == Verdict.STALE_TOKEN || verdict == Verdict.NOT_OPEN) {
             final long fence = fences.tokenLeast(handle);

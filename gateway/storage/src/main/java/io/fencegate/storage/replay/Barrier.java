@@ -1,6 +1,6 @@
 package io.fencegate.storage.replay;
 
-import io.fencegate.storage.line.ResourceInquiry;
+import io.fencegate.storage.eventloop.ResourceInquiry;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

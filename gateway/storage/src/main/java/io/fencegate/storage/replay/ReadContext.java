@@ -2,8 +2,8 @@ package io.fencegate.storage.replay;
 
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.journal.recovery.RecordView;
-import io.fencegate.storage.line.GatewayCounter;
-import io.fencegate.storage.line.GatewayCounters;
+import io.fencegate.storage.eventloop.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounters;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import org.agrona.BufferUtil;

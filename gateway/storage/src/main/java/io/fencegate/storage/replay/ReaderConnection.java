@@ -8,14 +8,14 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.WireTemplates;
-import io.fencegate.codecs.wakeup.DoorbellAddress;
-import io.fencegate.codecs.wakeup.DoorbellRinger;
-import io.fencegate.storage.line.ClientChannel;
-import io.fencegate.storage.line.Handover;
+import io.fencegate.storage.eventloop.ClientChannel;
+import io.fencegate.storage.eventloop.Handover;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.transport.FrameReader;
 import io.fencegate.storage.trunk.TrunkStream;
+import io.fencegate.transport.wakeup.DoorbellAddress;
+import io.fencegate.transport.wakeup.DoorbellRinger;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
@@ -130,7 +130,7 @@ final class ReaderConnection {
 
     /** Returns whether a response can be sent. If not, the time until the client is disconnected runs. */
     boolean hasRoom() {
-        return noteRoom(stream == null ? channel.answers().availableWindow() > 0 : stream.hasRoom());
+        return noteRoom(stream == null ? channel.responses().availableWindow() > 0 : stream.hasRoom());
     }
 
     /** Sends the message in the shared buffer. Returns false under back pressure. */
@@ -139,7 +139,7 @@ final class ReaderConnection {
         long result;
         do {
             result = stream == null
-                    ? channel.answers().offer(context.message, 0, length)
+                    ? channel.responses().offer(context.message, 0, length)
                     : stream.offer(context.message, 0, context.message, length);
             if (result == Publication.ADMIN_ACTION && !isIpc) {
                 // The padding at the end of a term is a datagram too.
@@ -155,13 +155,13 @@ final class ReaderConnection {
     private void onSent(final int bodyLength) {
         if (!isIpc) {
             final int length = WireLimits.HEADER_LENGTH + bodyLength;
-            context.wakeUps.onUdpSent(1 + length / channel.answers().maxPayloadLength());
+            context.wakeUps.onUdpSent(1 + length / channel.responses().maxPayloadLength());
             return;
         }
         if (follower != null) {
             follower.ring();
         }
-        context.wakeUps.onIpcSent(channel.answers());
+        context.wakeUps.onIpcSent(channel.responses());
     }
 
     /** The client has a fetch that may wait, so it may sleep. An IPC client has set up its doorbell before. */
@@ -195,7 +195,7 @@ final class ReaderConnection {
 
     /** Returns why the session must end now, or null. */
     SessionEnd endDue(final long cycleNs) {
-        if (channel.answers().isConnected()) {
+        if (channel.responses().isConnected()) {
             // A waiting client sends nothing, so its connection counts as a keep-alive.
             session().heard(cycleNs);
         }

@@ -1,9 +1,9 @@
 package io.fencegate.storage.replay;
 
 import io.aeron.ExclusivePublication;
-import io.fencegate.codecs.wakeup.DoorbellAddress;
-import io.fencegate.codecs.wakeup.DoorbellRinger;
-import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.transport.wakeup.DoorbellAddress;
+import io.fencegate.transport.wakeup.DoorbellRinger;
+import io.fencegate.transport.wakeup.LocalDriver;
 
 /**
  * Gets the replay agent's responses to their readers without waiting for a timer, and with few thread hand-offs. A

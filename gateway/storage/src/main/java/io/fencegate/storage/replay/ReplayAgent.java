@@ -1,11 +1,11 @@
 package io.fencegate.storage.replay;
 
 import io.fencegate.journal.disk.Background;
-import io.fencegate.storage.line.ClientChannel;
-import io.fencegate.storage.line.GatewayCounters;
-import io.fencegate.storage.line.Handover;
-import io.fencegate.storage.line.OlderRecords;
-import io.fencegate.storage.line.ResourceInquiry;
+import io.fencegate.storage.eventloop.ClientChannel;
+import io.fencegate.storage.eventloop.GatewayCounters;
+import io.fencegate.storage.eventloop.Handover;
+import io.fencegate.storage.eventloop.OlderRecords;
+import io.fencegate.storage.eventloop.ResourceInquiry;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.storage.trunk.Trunk;

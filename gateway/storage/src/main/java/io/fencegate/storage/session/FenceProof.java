@@ -21,7 +21,7 @@ public final class FenceProof {
     }
 
     /** Completes the refusal of an open on its arrival. {@code handle} may be {@link FenceTable#NO_HANDLE}. */
-    public void addTo(final int handle, final OpenRequest open, final Answer refusal) {
+    public void addTo(final int handle, final OpenRequest open, final PendingResponse refusal) {
         final long floor = fences.tokenLeast(handle);
         if (handle != FenceTable.NO_HANDLE && fences.token(handle) == floor) {
             addTo(handle, refusal);
@@ -31,7 +31,7 @@ public final class FenceProof {
     }
 
     /** Completes the refusal of an open with the resource's fence. */
-    void addTo(final int handle, final Answer refusal) {
+    void addTo(final int handle, final PendingResponse refusal) {
         final long token = fences.token(handle);
         final long clientId = fences.clientId(handle);
         final int length = fences.copyName(handle, name, 0);

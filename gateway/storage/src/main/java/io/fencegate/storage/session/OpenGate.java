@@ -10,10 +10,10 @@ import io.fencegate.core.grant.Verdict;
  *
  * <p>Event loop only.
  */
-public final class OpenGate implements Outlet {
+public final class OpenGate implements ResponseSink {
     private final FenceTable fences;
     private final FenceProof proof;
-    private final Outlet next;
+    private final ResponseSink next;
     private final VerdictListener listener;
     private final RecordRef last = new RecordRef();
 
@@ -25,12 +25,12 @@ public final class OpenGate implements Outlet {
          *
          * @param handle the resource's handle, or {@link FenceTable#NO_HANDLE} if its fence has been reclaimed
          */
-        void onOpenDecided(Session session, Answer response, int handle);
+        void onOpenDecided(Session session, PendingResponse response, int handle);
     }
 
     /** Creates a gate in front of the sink {@code next}. */
     public OpenGate(
-            final FenceTable fences, final FenceProof proof, final Outlet next, final VerdictListener listener) {
+            final FenceTable fences, final FenceProof proof, final ResponseSink next, final VerdictListener listener) {
         this.fences = fences;
         this.proof = proof;
         this.next = next;
@@ -38,9 +38,9 @@ public final class OpenGate implements Outlet {
     }
 
     @Override
-    public Result onAnswer(final Session session, final Answer response, final long durablePosition) {
-        if (response.kind() != AnswerKind.OPENED) {
-            return next.onAnswer(session, response, durablePosition);
+    public Result onResponse(final Session session, final PendingResponse response, final long durablePosition) {
+        if (response.kind() != ResponseKind.OPENED) {
+            return next.onResponse(session, response, durablePosition);
         }
         final int handle = response.handle();
         if (!response.isOf(fences)) {
@@ -48,7 +48,7 @@ public final class OpenGate implements Outlet {
             response.openRefused(Verdict.STALE_TOKEN, response.correlationId(), response.token());
             response.fencedBy(fences.reclaimedToken(), 0, 0);
             listener.onOpenDecided(session, response, FenceTable.NO_HANDLE);
-            return next.onAnswer(session, response, durablePosition);
+            return next.onResponse(session, response, durablePosition);
         }
 
         final Verdict verdict = fences.opened(handle, response.token(), response.clientId(), session.number());
@@ -57,7 +57,7 @@ public final class OpenGate implements Outlet {
             response.openRefused(verdict, response.correlationId(), response.token());
             proof.addTo(handle, response);
             listener.onOpenDecided(session, response, handle);
-            return next.onAnswer(session, response, durablePosition);
+            return next.onResponse(session, response, durablePosition);
         }
         fences.lastRecord(handle, last);
         if (last.position() > durablePosition) {
@@ -67,9 +67,9 @@ public final class OpenGate implements Outlet {
         return sendOpened(session, response, durablePosition);
     }
 
-    private Result sendOpened(final Session session, final Answer open, final long durablePosition) {
+    private Result sendOpened(final Session session, final PendingResponse open, final long durablePosition) {
         open.copyState(fences);
-        final Result result = next.onAnswer(session, open, durablePosition);
+        final Result result = next.onResponse(session, open, durablePosition);
         if (result != Result.SENT) {
             fences.suspend(open.handle(), session.number());
         } else {

@@ -10,7 +10,7 @@ public final class ResponseQueue {
     private static final int SLOTS_MIN = 4;
 
     private final int capacity;
-    private Answer[] slots = {};
+    private PendingResponse[] slots = {};
     private int head;
     private int count;
     private boolean isBlocked;
@@ -31,9 +31,9 @@ public final class ResponseQueue {
     }
 
     private void resize(final int length) {
-        final Answer[] resized = new Answer[Math.min(length, capacity + 1)];
+        final PendingResponse[] resized = new PendingResponse[Math.min(length, capacity + 1)];
         for (int i = 0; i < resized.length; i++) {
-            resized[i] = i < slots.length ? slots[at(i)] : new Answer();
+            resized[i] = i < slots.length ? slots[at(i)] : new PendingResponse();
         }
         slots = resized;
         head = 0;
@@ -68,7 +68,7 @@ public final class ResponseQueue {
      *
      * @throws IllegalStateException unless {@link #hasRoom()}
      */
-    public Answer reserve() {
+    public PendingResponse reserve() {
         if (!hasRoom()) {
             throw new IllegalStateException("the response queue is full: count=" + count + " capacity=" + capacity);
         }
@@ -116,18 +116,18 @@ public final class ResponseQueue {
      * @return the number of responses sent
      */
     public int release(
-            final Session session, final long durablePosition, final long fenceOffsetSynced, final Outlet sink) {
+            final Session session, final long durablePosition, final long fenceOffsetSynced, final ResponseSink sink) {
         int released = 0;
         isBlocked = false;
         while (count > 0) {
-            final Answer response = slots[head];
+            final PendingResponse response = slots[head];
             if (!response.isReady(durablePosition, fenceOffsetSynced)) {
                 break;
             }
             runLength = usesRuns && response.isNewlyAccepted() ? readyRunLength(durablePosition, fenceOffsetSynced) : 1;
-            final Outlet.Result result = sink.onAnswer(session, response, durablePosition);
-            if (result != Outlet.Result.SENT) {
-                isBlocked = result == Outlet.Result.BLOCKED;
+            final ResponseSink.Result result = sink.onResponse(session, response, durablePosition);
+            if (result != ResponseSink.Result.SENT) {
+                isBlocked = result == ResponseSink.Result.BLOCKED;
                 break;
             }
             head = at(runLength);

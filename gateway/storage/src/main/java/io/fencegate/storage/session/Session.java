@@ -169,7 +169,7 @@ public final class Session {
     }
 
     /** Returns the queue of pending responses, which is always the same object. */
-    public ResponseQueue answers() {
+    public ResponseQueue responses() {
         return responses;
     }
 

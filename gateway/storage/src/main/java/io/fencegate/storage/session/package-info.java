@@ -1,6 +1,6 @@
 /**
  * Internal: session state and the rules for releasing responses. Performs no I/O: time, durable positions and identity
- * are passed in. In released names, "answer" means a response and "outlet" a response sink.
+ * are passed in.
  *
  * <p>Only the types marked "Public API" are intended for applications.
  */

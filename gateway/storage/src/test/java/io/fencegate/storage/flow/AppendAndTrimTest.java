@@ -15,9 +15,9 @@ import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Answer;
 import io.fencegate.storage.session.BatchHeader;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.PendingResponse;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
@@ -42,14 +42,14 @@ class AppendAndTrimTest {
     private final List<String> effects = new ArrayList<>();
     private final MemoryRecorder recorder = new MemoryRecorder(effects);
     private final OffHeapFenceTable fences = new OffHeapFenceTable(64, 4096, PAYLOAD_LENGTH_MAX, 1);
-    private final ListTally counters = new ListTally();
+    private final ListCounters counters = new ListCounters();
     private final ServingRules rules = new ServingRules(
             new RulesContext(fences, Sealer.none(), recorder, recorder, true),
             SessionLimits.DEFAULT,
             this::onResponse,
             counters);
     private Session alice;
-    private Answer last;
+    private PendingResponse last;
 
     @BeforeEach
     void open() {
@@ -67,7 +67,7 @@ class AppendAndTrimTest {
         send(alice, batch, 0, "a", "");
         assertEffects();
         send(alice, batch, 2, "bcd");
-        assertEquals(0, alice.answers().release(alice, recorder.position() - 1, Long.MAX_VALUE, rules.outlet()));
+        assertEquals(0, alice.responses().release(alice, recorder.position() - 1, Long.MAX_VALUE, rules.sink()));
         assertEffects("journal batch 1 [a, , bcd]", "ACCEPTED 3");
 
         assertEquals(recorder.position(), last.record().position());
@@ -331,7 +331,7 @@ class AppendAndTrimTest {
 
         recorder.hasRoom = false;
         trim(alice, 2, 2);
-        assertEquals(0, alice.answers().release(alice, recorder.position() - 1, Long.MAX_VALUE, rules.outlet()));
+        assertEquals(0, alice.responses().release(alice, recorder.position() - 1, Long.MAX_VALUE, rules.sink()));
         assertEffects("journal trim 2", "ACCEPTED 0");
         assertEquals(2, last.offset());
         recorder.hasRoomForFence = false;
@@ -437,7 +437,7 @@ class AppendAndTrimTest {
     }
 
     private void release(final Session session) {
-        session.answers().release(session, Long.MAX_VALUE, Long.MAX_VALUE, rules.outlet());
+        session.responses().release(session, Long.MAX_VALUE, Long.MAX_VALUE, rules.sink());
     }
 
     /** Sends Alice's responses, and compares all that has happened since the last call. */
@@ -447,9 +447,10 @@ class AppendAndTrimTest {
         effects.clear();
     }
 
-    private Outlet.Result onResponse(final Session session, final Answer response, final long durablePosition) {
+    private ResponseSink.Result onResponse(
+            final Session session, final PendingResponse response, final long durablePosition) {
         effects.add(response.verdict() + " " + response.sequence());
         last = response;
-        return Outlet.Result.SENT;
+        return ResponseSink.Result.SENT;
     }
 }

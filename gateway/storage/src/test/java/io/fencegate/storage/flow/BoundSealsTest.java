@@ -10,7 +10,7 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.registry.BoundFloor;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionLimits;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ class BoundSealsTest {
 
     private static List<Verdict> verdictsOf(final OpenRequest open, final boolean checksIn) {
         final MemoryRecorder recorder = new MemoryRecorder(new ArrayList<>());
-        final ListTally counters = new ListTally();
+        final ListCounters counters = new ListCounters();
         final Session session = new Session(SessionLimits.DEFAULT, 0);
         final Sealer sealer = Sealer.of(KEY);
         new GatewayScope(GatewayScope.DEFAULT.issuer(), Partition.WHOLE, checksIn).bindSeals(sealer, FLOOR);
@@ -61,11 +61,11 @@ class BoundSealsTest {
             final ServingRules rules = new ServingRules(
                     new RulesContext(fences, sealer, recorder, recorder, false),
                     SessionLimits.DEFAULT,
-                    (receiver, response, position) -> Outlet.Result.SENT,
+                    (receiver, response, position) -> ResponseSink.Result.SENT,
                     counters);
             rules.requests().onHello(session, 1, 7, 1);
             rules.requests().onOpen(session, 2, open);
-            session.answers().release(session, Long.MAX_VALUE, Long.MAX_VALUE, rules.outlet());
+            session.responses().release(session, Long.MAX_VALUE, Long.MAX_VALUE, rules.sink());
         }
         return counters.verdicts;
     }

@@ -15,9 +15,9 @@ import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Answer;
-import io.fencegate.storage.session.AnswerKind;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.PendingResponse;
+import io.fencegate.storage.session.ResponseKind;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
@@ -43,7 +43,7 @@ class DutyCycleTest {
     private final List<Verdict> tallied = new ArrayList<>();
     private final MemoryRecorder recorder = new MemoryRecorder(effects);
     private final FenceTable fences = new OffHeapFenceTable(8, 1024, 1024, 1);
-    private final Tally tally = new Tally() {
+    private final EventLoopCounters counters = new EventLoopCounters() {
         @Override
         public void count(final Verdict verdict) {
             tallied.add(verdict);
@@ -69,11 +69,11 @@ class DutyCycleTest {
             blockedCount++;
         }
     };
-    private final DutyCycle duty = new DutyCycle(new RecoveringRules(this::onAnswer, tally), tally, 0);
+    private final DutyCycle duty = new DutyCycle(new RecoveringRules(this::onResponse, counters), counters, 0);
     private final PaperCaller alice = new PaperCaller(LIMITS, 0);
     private final PaperCaller bob = new PaperCaller(LIMITS, 0);
     private Verdict readRefusal;
-    private Outlet.Result way = Outlet.Result.SENT;
+    private ResponseSink.Result way = ResponseSink.Result.SENT;
     private int sessionCount;
     private int backPressureCount;
     private int blockedCount;
@@ -224,7 +224,7 @@ class DutyCycleTest {
         nowNs += 2 * LIMITS.sessionTimeoutNs();
         recorder.syncRecords();
         turn();
-        assertEquals(0, alice.session().answers().size());
+        assertEquals(0, alice.session().responses().size());
         assertNull(alice.end);
     }
 
@@ -361,9 +361,9 @@ class DutyCycleTest {
         tallied.clear();
         readRefusal = Verdict.TRIMMED;
         alice.sends(session -> duty.requests().onRead(session, 2, name()));
-        way = Outlet.Result.BLOCKED;
+        way = ResponseSink.Result.BLOCKED;
         turn();
-        way = Outlet.Result.SENT;
+        way = ResponseSink.Result.SENT;
         turn();
         assertEquals(List.of(Verdict.TRIMMED), tallied);
     }
@@ -385,16 +385,16 @@ class DutyCycleTest {
     void aClientThatTakesNoAnswersIsSentAwayAndOneThatTakesThemIsNot() {
         serve(false);
         hello(alice, ALICE);
-        way = Outlet.Result.BLOCKED;
+        way = ResponseSink.Result.BLOCKED;
         open(alice, ALICE, 0);
         turn();
-        way = Outlet.Result.SENT;
+        way = ResponseSink.Result.SENT;
         turn();
         nowNs += 2 * ANSWER_TIMEOUT_NS;
         turn();
         assertNull(alice.end);
 
-        way = Outlet.Result.BLOCKED;
+        way = ResponseSink.Result.BLOCKED;
         open(alice, ALICE, 0);
         turn();
         nowNs += ANSWER_TIMEOUT_NS;
@@ -549,7 +549,7 @@ class DutyCycleTest {
 
     private void serve(final boolean isDurableOnceSynced) {
         final RulesContext parts = new RulesContext(fences, Sealer.none(), recorder, recorder, isDurableOnceSynced);
-        duty.setRules(new ServingRules(parts, LIMITS, this::onAnswer, tally), nowNs);
+        duty.setRules(new ServingRules(parts, LIMITS, this::onResponse, counters), nowNs);
     }
 
     private void hello(final PaperCaller caller, final long clientId) {
@@ -601,11 +601,12 @@ class DutyCycleTest {
         }
     }
 
-    private Outlet.Result onAnswer(final Session session, final Answer answer, final long durablePosition) {
-        if (answer.kind() == AnswerKind.LAST_RECORD && readRefusal != null) {
-            answer.requestRefused(readRefusal, answer.correlationId(), Answer.NO_TEMPLATE);
+    private ResponseSink.Result onResponse(
+            final Session session, final PendingResponse answer, final long durablePosition) {
+        if (answer.kind() == ResponseKind.LAST_RECORD && readRefusal != null) {
+            answer.requestRefused(readRefusal, answer.correlationId(), PendingResponse.NO_TEMPLATE);
         }
-        if (way == Outlet.Result.SENT) {
+        if (way == ResponseSink.Result.SENT) {
             final long position = answer.record().position();
             fenceTold = answer.fenceToken();
             effects.add(answer.verdict() + (position == 0 ? "" : " at " + position));

@@ -11,7 +11,7 @@ import io.fencegate.core.fence.RecordRef;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
@@ -34,7 +34,7 @@ class IdleFencesTest {
 
     private final MemoryRecorder recorder = new MemoryRecorder(new ArrayList<>());
     private final OffHeapFenceTable fences = new OffHeapFenceTable(10_000, 1 << 20, 8, 1);
-    private final ListTally counters = new ListTally();
+    private final ListCounters counters = new ListCounters();
     private FenceTable table = fences;
     private Session session;
     private ServingRules rules;
@@ -216,7 +216,7 @@ class IdleFencesTest {
         rules = new ServingRules(
                 new RulesContext(table, Sealer.none(), recorder, recorder, false),
                 SessionLimits.DEFAULT,
-                (receiver, response, position) -> Outlet.Result.SENT,
+                (receiver, response, position) -> ResponseSink.Result.SENT,
                 counters);
         rules.onTurn(nowNs, 0);
         connect();
@@ -271,7 +271,7 @@ class IdleFencesTest {
     private int open(final long grantToken) {
         final OpenRequest open = request(grantToken);
         rules.requests().onOpen(session, token, open);
-        session.answers().release(session, Long.MAX_VALUE, Long.MAX_VALUE, rules.outlet());
+        session.responses().release(session, Long.MAX_VALUE, Long.MAX_VALUE, rules.sink());
         return fences.find(open);
     }
 

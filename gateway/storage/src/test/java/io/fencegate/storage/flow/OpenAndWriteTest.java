@@ -13,8 +13,8 @@ import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Answer;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.PendingResponse;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionLimits;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +34,7 @@ class OpenAndWriteTest {
 
     private final MemoryRecorder recorder = new MemoryRecorder(new ArrayList<>());
     private final OffHeapFenceTable fences = new OffHeapFenceTable(16, 1024, 8, 1);
-    private final ListTally counters = new ListTally();
+    private final ListCounters counters = new ListCounters();
     private final List<String> responses = new ArrayList<>();
     private ServingRules rules = rules(true);
 
@@ -46,8 +46,8 @@ class OpenAndWriteTest {
     @Test
     void theResponseWaitsForTheFenceAndTheRecords() {
         final Session session = send(T1, 0, "a", "b");
-        assertEquals(0, session.answers().release(session, recorder.position() - 1, Long.MAX_VALUE, rules.outlet()));
-        assertEquals(0, session.answers().release(session, Long.MAX_VALUE, 0, rules.outlet()));
+        assertEquals(0, session.responses().release(session, recorder.position() - 1, Long.MAX_VALUE, rules.sink()));
+        assertEquals(0, session.responses().release(session, Long.MAX_VALUE, 0, rules.sink()));
         assertEquals("OPENED_AND_WRITTEN sequenceLast=2 base=0", responseOf(session));
         assertEquals(FenceTable.NO_SESSION, fences.user(0));
         assertEquals(List.of(Verdict.OPENED, Verdict.ACCEPTED), counters.verdicts);
@@ -102,9 +102,10 @@ class OpenAndWriteTest {
         return new ServingRules(context, SessionLimits.DEFAULT, this::onResponse, counters);
     }
 
-    private Outlet.Result onResponse(final Session session, final Answer response, final long durablePosition) {
+    private ResponseSink.Result onResponse(
+            final Session session, final PendingResponse response, final long durablePosition) {
         responses.add(response.kind() + " sequenceLast=" + response.sequenceLast() + " base=" + response.offset());
-        return Outlet.Result.SENT;
+        return ResponseSink.Result.SENT;
     }
 
     private Session send(final long token, final long offsetExpected, final String... payloads) {
@@ -126,7 +127,7 @@ class OpenAndWriteTest {
     }
 
     private String responseOf(final Session session) {
-        assertEquals(1, session.answers().release(session, Long.MAX_VALUE, Long.MAX_VALUE, rules.outlet()));
+        assertEquals(1, session.responses().release(session, Long.MAX_VALUE, Long.MAX_VALUE, rules.sink()));
         return responses.remove(0);
     }
 

@@ -12,8 +12,8 @@ import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
-import io.fencegate.storage.session.Answer;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.PendingResponse;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionLimits;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,7 @@ class WriteRunTest {
             new RulesContext(fences, Sealer.none(), recorder, recorder, false),
             LIMITS,
             this::onResponse,
-            new ListTally());
+            new ListCounters());
     private final Session session = new Session(LIMITS, 0);
 
     @BeforeEach
@@ -80,7 +80,7 @@ class WriteRunTest {
     void aRunBeforeTheHelloIsRefusedOnce() {
         final Session stranger = new Session(LIMITS, 0);
         assertTrue(rules.requests().onWriteRun(stranger, run(1, "a", "b")));
-        stranger.answers().release(stranger, Long.MAX_VALUE, Long.MAX_VALUE, rules.outlet());
+        stranger.responses().release(stranger, Long.MAX_VALUE, Long.MAX_VALUE, rules.sink());
         assertEquals(List.of("0 MALFORMED"), responses);
     }
 
@@ -100,13 +100,14 @@ class WriteRunTest {
         return run;
     }
 
-    private Outlet.Result onResponse(final Session receiver, final Answer response, final long durablePosition) {
+    private ResponseSink.Result onResponse(
+            final Session receiver, final PendingResponse response, final long durablePosition) {
         responses.add(response.sequence() + " " + response.verdict());
-        return Outlet.Result.SENT;
+        return ResponseSink.Result.SENT;
     }
 
     private List<String> takeResponses() {
-        session.answers().release(session, Long.MAX_VALUE, Long.MAX_VALUE, rules.outlet());
+        session.responses().release(session, Long.MAX_VALUE, Long.MAX_VALUE, rules.sink());
         final List<String> taken = List.copyOf(responses);
         responses.clear();
         return taken;

@@ -3,7 +3,7 @@ package io.fencegate.storage.replay;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.transport.wakeup.LocalDriver;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.Agent;

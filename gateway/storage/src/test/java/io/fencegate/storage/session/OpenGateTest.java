@@ -30,7 +30,7 @@ class OpenGateTest {
     private final Sealer sealer = Sealer.of(SealKey.parse("000102030405060708090a0b0c0d0e0f"));
     private final List<String> told = new ArrayList<>();
     private final List<Verdict> decided = new ArrayList<>();
-    private Outlet.Result way = Outlet.Result.SENT;
+    private ResponseSink.Result way = ResponseSink.Result.SENT;
     private final OpenGate gate = new OpenGate(
             fences,
             new FenceProof(fences, sealer),
@@ -63,13 +63,13 @@ class OpenGateTest {
     @Test
     void nobodyOwnsTheResourceWhileTheAnswerCannotLeave() {
         final int handle = raise(first, T1, ALICE);
-        way = Outlet.Result.BLOCKED;
+        way = ResponseSink.Result.BLOCKED;
 
         release(first, 0);
 
         assertEquals(FenceTable.NO_SESSION, fences.owner(handle));
         assertEquals(List.of(), decided);
-        way = Outlet.Result.SENT;
+        way = ResponseSink.Result.SENT;
         release(first, 0);
         assertEquals(101, fences.owner(handle));
     }
@@ -77,7 +77,7 @@ class OpenGateTest {
     @Test
     void anOpenOvertakenByAHigherTokenIsToldWhoFencesIt() {
         raise(first, T1, ALICE);
-        final Answer answer = first.answers().size() == 1 ? peek(first) : null;
+        final PendingResponse answer = first.responses().size() == 1 ? peek(first) : null;
         raise(other, T2, BOB);
 
         release(first, 0);
@@ -106,9 +106,9 @@ class OpenGateTest {
     void anOpenThatCouldNotLeaveIsStillThereForItsSessionOnly() {
         final int handle = raise(first, T1, ALICE);
         reopen(second, handle, T1, ALICE);
-        way = Outlet.Result.BLOCKED;
+        way = ResponseSink.Result.BLOCKED;
         release(second, 0);
-        way = Outlet.Result.SENT;
+        way = ResponseSink.Result.SENT;
 
         release(first, 0);
         release(second, 0);
@@ -176,20 +176,20 @@ class OpenGateTest {
     }
 
     private static void open(final Session session, final int handle, final long token, final long clientId) {
-        session.answers().reserve().open(1, handle, token, clientId, 0);
-        session.answers().add();
+        session.responses().reserve().open(1, handle, token, clientId, 0);
+        session.responses().add();
     }
 
-    private Answer peek(final Session session) {
-        final Answer[] head = new Answer[1];
-        session.answers().release(session, 0, 0, (s, answer, durable) -> {
+    private PendingResponse peek(final Session session) {
+        final PendingResponse[] head = new PendingResponse[1];
+        session.responses().release(session, 0, 0, (s, answer, durable) -> {
             head[0] = answer;
-            return Outlet.Result.WAITS;
+            return ResponseSink.Result.WAITS;
         });
         return head[0];
     }
 
     private void release(final Session session, final long durablePosition) {
-        session.answers().release(session, durablePosition, 0, gate);
+        session.responses().release(session, durablePosition, 0, gate);
     }
 }

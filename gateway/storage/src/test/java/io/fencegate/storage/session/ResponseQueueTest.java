@@ -20,18 +20,18 @@ class ResponseQueueTest {
 
     private final ResponseQueue queue = new ResponseQueue(CAPACITY);
     private final List<Long> sent = new ArrayList<>();
-    private final Outlet outlet = (session, answer, durable) -> {
+    private final ResponseSink sink = (session, answer, durable) -> {
         sent.add(answer.sequence());
-        return Outlet.Result.SENT;
+        return ResponseSink.Result.SENT;
     };
 
     @Test
     void aSmallQueueKeepsItsOrderWhileItGrowsAndShrinks() {
         final ResponseQueue small = new ResponseQueue(256, true);
         final List<Long> sequences = new ArrayList<>();
-        final Outlet sink = (any, response, durable) -> {
+        final ResponseSink sink = (any, response, durable) -> {
             sequences.add(response.sequence());
-            return Outlet.Result.SENT;
+            return ResponseSink.Result.SENT;
         };
         for (long sequence = 1; sequence <= 300; sequence++) {
             small.reserve().writeAccepted(Verdict.ACCEPTED, 0, 1, sequence, sequence);
@@ -79,7 +79,7 @@ class ResponseQueueTest {
     void whatDidNotGetThroughIsOfferedAgainAndStaysFirst() {
         accepted(1, 1);
         accepted(2, 2);
-        final Outlet blocked = (session, answer, durable) -> Outlet.Result.BLOCKED;
+        final ResponseSink blocked = (session, answer, durable) -> ResponseSink.Result.BLOCKED;
 
         assertEquals(0, queue.release(null, 2, 0, blocked));
         assertEquals(2, release(2, 0));
@@ -106,7 +106,7 @@ class ResponseQueueTest {
 
     @Test
     void aReservedPlaceThatIsNotAddedIsGivenAgain() {
-        final Answer place = queue.reserve();
+        final PendingResponse place = queue.reserve();
         assertEquals(place, queue.reserve());
         assertEquals(0, queue.size());
     }
@@ -115,9 +115,9 @@ class ResponseQueueTest {
     void aReusedPlaceKeepsNothingOfTheAnswerBefore() {
         for (int i = 1; i <= CAPACITY + 1; i++) {
             accepted(i, 100);
-            queue.release(null, 100, 0, outlet);
+            queue.release(null, 100, 0, sink);
         }
-        final Answer answer = queue.reserve();
+        final PendingResponse answer = queue.reserve();
         answer.writeRefused(Verdict.SEQUENCE_GAP, HANDLE, TOKEN, 9);
 
         assertTrue(answer.isReady(0, 0));
@@ -162,6 +162,6 @@ class ResponseQueueTest {
     }
 
     private int release(final long durablePosition, final long fenceOffsetSynced) {
-        return queue.release(null, durablePosition, fenceOffsetSynced, outlet);
+        return queue.release(null, durablePosition, fenceOffsetSynced, sink);
     }
 }

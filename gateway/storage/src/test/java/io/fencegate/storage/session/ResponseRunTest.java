@@ -45,7 +45,8 @@ class ResponseRunTest {
     void aBlockedRunIsOfferedAgain() {
         queue.useRuns();
         accept(1, 2);
-        assertEquals(0, queue.release(null, Long.MAX_VALUE, 0, (session, response, durable) -> Outlet.Result.BLOCKED));
+        assertEquals(
+                0, queue.release(null, Long.MAX_VALUE, 0, (session, response, durable) -> ResponseSink.Result.BLOCKED));
         accept(3, 3);
         assertEquals(3, release(Long.MAX_VALUE, 0));
         assertEquals(List.of("1+3"), sent);
@@ -98,7 +99,7 @@ class ResponseRunTest {
             final long sequence,
             final long generation,
             final long position) {
-        final Answer response = queue.reserve();
+        final PendingResponse response = queue.reserve();
         response.writeAccepted(verdict, handle, token, sequence, position);
         response.record().set(generation, position, 1);
         queue.add();
@@ -107,7 +108,7 @@ class ResponseRunTest {
     private int release(final long durablePosition, final long fenceOffsetSynced) {
         return queue.release(null, durablePosition, fenceOffsetSynced, (session, response, durable) -> {
             sent.add(response.sequence() + "+" + queue.runLength());
-            return Outlet.Result.SENT;
+            return ResponseSink.Result.SENT;
         });
     }
 }

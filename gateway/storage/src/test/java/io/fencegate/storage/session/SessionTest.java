@@ -61,13 +61,13 @@ class SessionTest {
     @Test
     void aGoodbyeWaitsForTheAnswersBeforeIt() {
         session.welcome(1, 5);
-        session.answers().reserve().writeAccepted(Verdict.ACCEPTED, 0, 1, 1, 9);
-        session.answers().add();
+        session.responses().reserve().writeAccepted(Verdict.ACCEPTED, 0, 1, 1, 9);
+        session.responses().add();
         session.leave(SessionEnd.GOODBYE);
 
         assertFalse(session.isRead());
         assertNull(session.endDue(0));
-        session.answers().release(session, 9, 0, (s, a, d) -> Outlet.Result.SENT);
+        session.responses().release(session, 9, 0, (s, a, d) -> ResponseSink.Result.SENT);
         assertEquals(SessionEnd.GOODBYE, session.endDue(0));
     }
 
@@ -76,8 +76,8 @@ class SessionTest {
         session.welcome(1, 5);
         for (int i = 0; i <= LIMITS.answersPendingMax(); i++) {
             assertTrue(session.isRead());
-            session.answers().reserve().writeAccepted(Verdict.ACCEPTED, 0, 1, 1, 9);
-            session.answers().add();
+            session.responses().reserve().writeAccepted(Verdict.ACCEPTED, 0, 1, 1, 9);
+            session.responses().add();
         }
         assertFalse(session.isRead());
     }

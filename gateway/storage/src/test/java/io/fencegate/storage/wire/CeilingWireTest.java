@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.Partition;
@@ -24,6 +23,7 @@ import io.fencegate.storage.Threading;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.MemoryTempDirFactory;
+import io.fencegate.transport.idle.WorkCountIdleStrategy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

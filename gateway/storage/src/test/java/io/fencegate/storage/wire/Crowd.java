@@ -37,7 +37,7 @@ final class Crowd implements AutoCloseable {
     }
 
     private final UnsafeBuffer hello = new UnsafeBuffer(new byte[8 + HelloEncoder.BLOCK_LENGTH]);
-    private final FragmentHandler onAnswer = (buffer, offset, length, header) ->
+    private final FragmentHandler onResponse = (buffer, offset, length, header) ->
             template = buffer.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset());
     private final List<Member> members = new ArrayList<>();
     private final Aeron aeron;
@@ -90,7 +90,7 @@ final class Crowd implements AutoCloseable {
         if (member.requests != null && !member.hasSaidHello) {
             member.hasSaidHello = member.requests.offer(hello) > 0;
         }
-        if (member.answers != null && member.answers.poll(onAnswer, 1) > 0) {
+        if (member.answers != null && member.answers.poll(onResponse, 1) > 0) {
             if (template != WelcomeDecoder.TEMPLATE_ID) {
                 throw new AssertionError("templateId=" + template);
             }

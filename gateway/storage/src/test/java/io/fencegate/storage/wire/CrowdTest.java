@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.testsupport.Await;

@@ -90,7 +90,7 @@ class EveryVerdictTest {
             partition.isUdp = fixture.isUdp;
             openOutOfScope(partition);
         }
-        // What a gateway says while it recovers is told by LineByHandTest, where that lasts as long as it shall.
+        // What a gateway says while it recovers is told by EventLoopByHandTest, where that lasts as long as it shall.
         // Only a replicated gateway says UNSUPPORTED; see AppendAndTrimTest.
         assertEquals(EnumSet.complementOf(EnumSet.of(Verdict.RECOVERING, Verdict.UNSUPPORTED)), met);
     }

@@ -194,7 +194,7 @@ class FetchTest {
                 .filter(thread -> ReplayAgent.ROLE_NAME.equals(thread.getName()))
                 .findFirst()
                 .orElseThrow()
-                .getId();
+                .threadId();
         long least = Long.MAX_VALUE;
         long offset = 2;
         for (int round = 0; round < 10 && least > 0; round++) {

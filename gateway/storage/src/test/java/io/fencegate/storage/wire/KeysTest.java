@@ -6,7 +6,7 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
 import io.fencegate.storage.GatewayErrors;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

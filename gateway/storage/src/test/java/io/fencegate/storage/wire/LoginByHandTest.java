@@ -11,9 +11,9 @@ import io.fencegate.codecs.wire.HelloDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.storage.admission.AdmissionAgent;
 import io.fencegate.storage.admission.LoginContext;
-import io.fencegate.storage.line.ClientChannel;
-import io.fencegate.storage.line.GatewayCounters;
-import io.fencegate.storage.line.Handover;
+import io.fencegate.storage.eventloop.ClientChannel;
+import io.fencegate.storage.eventloop.GatewayCounters;
+import io.fencegate.storage.eventloop.Handover;
 import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ class LoginByHandTest {
                                     .templateId()),
                             10);
             assertEquals(List.of(HelloDecoder.TEMPLATE_ID), templates);
-            channel.answers().close();
+            channel.responses().close();
         }
     }
 
@@ -112,7 +112,7 @@ class LoginByHandTest {
             alice.sendLogin(login.hello());
             alice.sendProof(login.proof(reply(alice)));
             assertEquals("LoginAccepted ACCEPTED", reply(alice).brief());
-            admitted().answers().close();
+            admitted().responses().close();
         }
     }
 

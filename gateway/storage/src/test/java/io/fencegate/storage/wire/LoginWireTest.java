@@ -9,7 +9,7 @@ import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.testsupport.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.Threading;
 import io.fencegate.storage.durability.Durability;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.testsupport.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

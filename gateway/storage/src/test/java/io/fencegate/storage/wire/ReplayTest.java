@@ -15,7 +15,7 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalCheckpoint;
 import io.fencegate.journal.JournalRetention;
 import io.fencegate.journal.kept.KeptDirectory;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.testsupport.Await;
@@ -428,7 +428,7 @@ class ReplayTest {
                 .filter(thread -> ReplayAgent.ROLE_NAME.equals(thread.getName()))
                 .findFirst()
                 .orElseThrow()
-                .getId();
+                .threadId();
     }
 
     /** What a replay up to now tells: payloads, and the verdict of its end. */

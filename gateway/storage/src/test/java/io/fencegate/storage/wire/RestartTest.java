@@ -23,7 +23,7 @@ import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.Gateway;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.storage.recovery.FenceLimitsException;
 import io.fencegate.storage.recovery.SealKeyMissingException;
 import io.fencegate.testsupport.Await;

@@ -9,7 +9,7 @@ import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.durability.SealingAgent;
 import io.fencegate.storage.durability.SegmentAgent;
 import io.fencegate.storage.durability.SyncAgent;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.testsupport.Await;
 import java.nio.file.Path;

@@ -20,7 +20,7 @@ import io.fencegate.codecs.wire.LoginProofEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.ReplayEncoder;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.fencegate.codecs.GatewayStreams;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.testsupport.Await;
 import io.fencegate.transport.trunk.TrunkProtocol;

@@ -1,6 +1,6 @@
 package io.fencegate.transport.driver;
 
-import io.fencegate.codecs.idle.ParkSignal;
+import io.fencegate.transport.idle.ParkSignal;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntUnaryOperator;
 import org.agrona.concurrent.IdleStrategy;

@@ -1,6 +1,6 @@
 package io.fencegate.transport.driver;
 
-import io.fencegate.codecs.idle.WakeSignal;
+import io.fencegate.transport.idle.WakeSignal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,6 +1,6 @@
 package io.fencegate.transport.driver;
 
-import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.transport.idle.WorkCountIdleStrategy;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,7 +1,7 @@
 package io.fencegate.verification.floods;
 
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -30,7 +30,7 @@ final class WireClient implements AutoCloseable {
     private final MessageHeaderDecoder answer = new MessageHeaderDecoder();
     private final OpenedDecoder opened = new OpenedDecoder();
     private final FragmentAssembler assembler =
-            new FragmentAssembler((bytes, offset, length, ignored) -> onAnswer(bytes, offset));
+            new FragmentAssembler((bytes, offset, length, ignored) -> onResponse(bytes, offset));
     private final PayloadCrc crc = new PayloadCrc();
     private final Subscription answers;
     private final ExclusivePublication requests;
@@ -130,7 +130,7 @@ final class WireClient implements AutoCloseable {
         return answers.poll(assembler, FRAGMENT_LIMIT);
     }
 
-    private void onAnswer(final DirectBuffer bytes, final int offset) {
+    private void onResponse(final DirectBuffer bytes, final int offset) {
         answered++;
         answer.wrap(bytes, offset);
         if (answer.templateId() == OpenedDecoder.TEMPLATE_ID) {

@@ -10,7 +10,7 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginHello;
 import io.fencegate.core.login.LoginVerifier;
-import io.fencegate.storage.line.GatewayCounters;
+import io.fencegate.storage.eventloop.GatewayCounters;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersManager;

@@ -14,7 +14,7 @@ import io.fencegate.journal.JournalConfig;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.storage.admission.LoginFuzz;
 import io.fencegate.storage.durability.Durability;
-import io.fencegate.storage.line.ResourceInquiry;
+import io.fencegate.storage.eventloop.ResourceInquiry;
 import io.fencegate.verification.fuzz.Listener;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -168,10 +168,6 @@ final class ArchitectureRules {
     /** Methods of {@link System} that answer the same to everybody at any time. */
     private static final Set<String> TIMELESS = Set.of("arraycopy", "identityHashCode", "lineSeparator");
 
-    /** Two packages of the transport module have their released names. */
-    private static final Map<String, String> RENAMED =
-            Map.of(ROOT + "codecs.idle", ROOT + "transport.idle", ROOT + "codecs.wakeup", ROOT + "transport.wakeup");
-
     private ArchitectureRules() {}
 
     /** A module names only itself, and what it may know of its neighbours. */
@@ -248,7 +244,7 @@ final class ArchitectureRules {
     }
 
     private static boolean within(final JavaClass target, final String name) {
-        final String packageName = RENAMED.getOrDefault(target.getPackageName(), target.getPackageName());
+        final String packageName = target.getPackageName();
         final int end = ROOT.length() + name.length();
         return packageName.startsWith(ROOT)
                 && packageName.startsWith(name, ROOT.length())

@@ -2,8 +2,8 @@ package io.fencegate.verification.mutant;
 
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.ResponseQueue;
+import io.fencegate.storage.session.ResponseSink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -30,6 +30,6 @@ public final class EarlyDuplicate implements Function<String, List<String>> {
     }
 
     private static int release(final ResponseQueue answers, final long durablePosition) {
-        return answers.release(null, durablePosition, 0, (session, answer, durable) -> Outlet.Result.SENT);
+        return answers.release(null, durablePosition, 0, (session, answer, durable) -> ResponseSink.Result.SENT);
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
  */
 class EarlyDuplicateTest {
     private static final Patch MUTANT = Patch.after(
-            "io.fencegate.storage.session.Answer",
+            "io.fencegate.storage.session.PendingResponse",
             "writeAccepted",
             "{ if ($1 == io.fencegate.core.grant.Verdict.DUPLICATE) positionNeeded = 0L; }");
 

@@ -84,7 +84,7 @@ final class LogMutants {
                     184,
                     300,
                     Patch.after(
-                            "io.fencegate.storage.session.Answer",
+                            "io.fencegate.storage.session.PendingResponse",
                             "writtenWithOpen",
                             "{ positionNeeded = 0L; fenceOffsetNeeded = 0L; }")));
 

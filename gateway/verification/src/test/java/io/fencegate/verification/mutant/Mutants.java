@@ -12,7 +12,7 @@ final class Mutants {
     private static final String TOKENS = "io.fencegate.core.lease.order.TokenSequence";
     private static final String CLOCK = "io.fencegate.core.lease.order.LogClock";
     private static final String FLOW = "io.fencegate.storage.flow.RequestProcessor";
-    private static final String ANSWER = "io.fencegate.storage.session.Answer";
+    private static final String ANSWER = "io.fencegate.storage.session.PendingResponse";
     private static final String WINDOW = "io.fencegate.client.session.writer.WriteWindow";
     private static final String SEALER = "io.fencegate.core.grant.Sealer";
     private static final String VERDICT = "io.fencegate.core.grant.Verdict";
@@ -246,7 +246,10 @@ final class Mutants {
                     24,
                     300,
                     Patch.call(
-                            "io.fencegate.storage.session.OpenGate", "onAnswer", "RecordRef.position", "{ $_ = 0L; }")),
+                            "io.fencegate.storage.session.OpenGate",
+                            "onResponse",
+                            "RecordRef.position",
+                            "{ $_ = 0L; }")),
             Mutant.of(
                     "a repeated command is not answered",
                     "L1",

@@ -8,9 +8,9 @@ import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.Fence;
 import io.fencegate.client.session.lease.KeeperNews;
 import io.fencegate.client.session.lease.KeeperSession;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseLoss;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 
@@ -498,7 +498,7 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
     }
 
     /** Returns the response that decided an acquire, a heal or a release. */
-    public LeaseAnswer response() {
+    public LeaseResponse response() {
         return acquire != null ? acquire.outcome() : command().answer();
     }
 

@@ -2,9 +2,9 @@ package io.fencegate.client.session.heal;
 
 import io.fencegate.client.session.RequestIds;
 import io.fencegate.client.session.lease.Fence;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseLoss;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseEnd;
@@ -92,7 +92,7 @@ public final class HealSession {
         return command == completed ? null : command;
     }
 
-    private void onDescribed(final LeaseAnswer response) {
+    private void onDescribed(final LeaseResponse response) {
         final LeaseState found = response.state();
         if (found == null) {
             state = HealState.REFUSED;
@@ -117,7 +117,7 @@ public final class HealSession {
         }
     }
 
-    private void onReleased(final LeaseAnswer response) {
+    private void onReleased(final LeaseResponse response) {
         if (response.verdict() == LeaseVerdict.RELEASED) {
             state = HealState.ACQUIRING;
             command = LeaseCommand.acquire(holderId, requestIds.next(), grant.resource(), grant.ttlMs(), 0);
@@ -128,7 +128,7 @@ public final class HealSession {
         }
     }
 
-    private void onAcquired(final LeaseAnswer response) {
+    private void onAcquired(final LeaseResponse response) {
         if (response.verdict() == LeaseVerdict.GRANTED) {
             state = HealState.HEALED;
         } else if (response.verdict() == LeaseVerdict.DENIED) {
@@ -172,7 +172,7 @@ public final class HealSession {
         if (state != HealState.HEALED) {
             return null;
         }
-        final LeaseAnswer response = command.answer();
+        final LeaseResponse response = command.answer();
         return new Grant(grant.resource(), response.token(), holderId, response.ttlMs(), response.seal());
     }
 }

@@ -192,7 +192,7 @@ public final class AcquireSession {
     }
 
     /** {@return the deciding response: that of the acquire, or of the renewal after it} */
-    public LeaseAnswer outcome() {
+    public LeaseResponse outcome() {
         return decisive.answer();
     }
 

@@ -220,7 +220,7 @@ public final class KeeperSession {
     }
 
     private void onRenewed(final LeaseCommand completed, final long nowNs) {
-        final LeaseAnswer response = completed.answer();
+        final LeaseResponse response = completed.answer();
         firstSentNs = completed.pace().firstSentNs();
         grant = new Grant(grant.resource(), grant.token(), grant.clientId(), grant.ttlMs(), response.seal());
         remainingMs = response.remainingMs();
@@ -240,7 +240,7 @@ public final class KeeperSession {
         return TimeUnit.MILLISECONDS.toNanos(Math.max(0, remainingMs));
     }
 
-    private void onLost(final LeaseAnswer response) {
+    private void onLost(final LeaseResponse response) {
         loss = new LeaseLoss(grant.resource(), grant.token(), response.end(), response.token(), response.holder());
     }
 

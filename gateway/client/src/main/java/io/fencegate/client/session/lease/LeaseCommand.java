@@ -26,7 +26,7 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
     private final long token;
     private final long ttlMs;
     private final long waitMs;
-    private final LeaseAnswer response = new LeaseAnswer(this);
+    private final LeaseResponse response = new LeaseResponse(this);
     private final CommandPace pace = new CommandPace();
 
     // The factory methods set these once.
@@ -372,7 +372,7 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
     }
 
     /** {@return the response so far} */
-    public LeaseAnswer answer() {
+    public LeaseResponse answer() {
         return response;
     }
 

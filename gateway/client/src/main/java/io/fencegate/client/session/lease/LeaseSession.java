@@ -202,7 +202,7 @@ public final class LeaseSession {
      * @param requestId the request ID in the response
      * @return where to store the response, or null if it is a duplicate or belongs to no command
      */
-    public LeaseAnswer due(final CommandKind kind, final long clientId, final long requestId) {
+    public LeaseResponse due(final CommandKind kind, final long clientId, final long requestId) {
         final LeaseCommand indexed = byRequestId.get(requestId);
         if (indexed != null && awaits(indexed, kind, clientId)) {
             return indexed.answer();

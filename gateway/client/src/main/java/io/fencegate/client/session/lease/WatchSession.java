@@ -54,7 +54,7 @@ public final class WatchSession {
         if (watch == null || !watch.isDone()) {
             return;
         }
-        final LeaseAnswer response = watch.answer();
+        final LeaseResponse response = watch.answer();
         watch = null;
         if (response.verdict() != null) {
             refusal = response.verdict();

@@ -200,7 +200,7 @@ class LeaseSessionTest {
     @CsvSource({"20000, 20000, false, false", "20000, 10000, false, true", "5000, 5000, true, true"})
     void aGrantOutOfTheQueueIsRenewedAtOnce(
             final long ttlMs, final long remainingMs, final boolean wasQueued, final boolean mustRenew) {
-        final LeaseAnswer answer = acquire(REQUEST, -1).answer();
+        final LeaseResponse answer = acquire(REQUEST, -1).answer();
         if (wasQueued) {
             answer.onQueued(1);
         }

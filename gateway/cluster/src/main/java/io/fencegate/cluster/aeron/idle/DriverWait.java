@@ -1,7 +1,7 @@
 package io.fencegate.cluster.aeron.idle;
 
 import io.aeron.Aeron;
-import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.transport.wakeup.LocalDriver;
 import java.lang.reflect.Field;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

@@ -8,7 +8,7 @@ import io.aeron.driver.MediaDriver;
 import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.driver.WakingDriver;
-import io.fencegate.codecs.idle.WakeSignal;
+import io.fencegate.transport.idle.WakeSignal;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;

@@ -4,10 +4,10 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.fencegate.cluster.config.NodeConfig;
-import io.fencegate.codecs.idle.ParkSignal;
-import io.fencegate.codecs.idle.WakeIdleStrategy;
-import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import io.fencegate.transport.driver.SharedAgent;
+import io.fencegate.transport.idle.ParkSignal;
+import io.fencegate.transport.idle.WakeIdleStrategy;
+import io.fencegate.transport.idle.WorkCountIdleStrategy;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.IdleStrategy;
 

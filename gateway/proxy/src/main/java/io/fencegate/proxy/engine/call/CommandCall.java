@@ -2,8 +2,8 @@ package io.fencegate.proxy.engine.call;
 
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.session.lease.CommandKind;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.proxy.backend.Result;
 import java.util.function.Function;
@@ -19,7 +19,7 @@ public final class CommandCall<T> extends Call<T> implements LeaseCommand.Owner 
     private final CommandKind kind;
     private final String name;
     private final LongFunction<LeaseCommand> factory;
-    private final Function<LeaseAnswer, T> decoder;
+    private final Function<LeaseResponse, T> decoder;
 
     private UnaryOperator<LeaseCommand> followUp = last -> null;
 
@@ -32,7 +32,7 @@ public final class CommandCall<T> extends Call<T> implements LeaseCommand.Owner 
             final CommandKind kind,
             final String name,
             final LongFunction<LeaseCommand> factory,
-            final Function<LeaseAnswer, T> decoder,
+            final Function<LeaseResponse, T> decoder,
             final Result<T> result) {
         super(scope, result);
         this.kind = kind;
@@ -76,7 +76,7 @@ public final class CommandCall<T> extends Call<T> implements LeaseCommand.Owner 
         }
     }
 
-    private void onResponse(final LeaseAnswer response, final long nowNs) {
+    private void onResponse(final LeaseResponse response, final long nowNs) {
         if (response.verdict() == LeaseVerdict.REQUEST_TOO_OLD && nowNs < deadlineNs) {
             start();
             return;

@@ -6,8 +6,8 @@ import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.session.engine.LeaseMachine;
 import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.Fence;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Ticket;
@@ -166,7 +166,7 @@ public final class AcquireCall extends Call<Acquired> {
         fail(session.sequencer.failureOf(lease));
     }
 
-    private void onRefused(final LeaseAnswer response, final long nowNs) {
+    private void onRefused(final LeaseResponse response, final long nowNs) {
         final LeaseVerdict verdict = response.verdict();
         if (verdict == LeaseVerdict.DENIED || verdict == LeaseVerdict.WAIT_TIMED_OUT) {
             leases.ids.giveBack(id);

@@ -1,8 +1,8 @@
 package io.fencegate.proxy.engine.lease;
 
 import io.fencegate.client.session.lease.CommandKind;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.LeaseLimits;
@@ -75,8 +75,8 @@ final class LeaseCleanup {
             final CommandKind kind,
             final String name,
             final LongFunction<LeaseCommand> command,
-            final Consumer<LeaseAnswer> next) {
-        final Result<LeaseAnswer> result = new Callbacks<>(next, failure -> {
+            final Consumer<LeaseResponse> next) {
+        final Result<LeaseResponse> result = new Callbacks<>(next, failure -> {
             if (failure.verdict().equals(Failures.UNREACHABLE) && ++failures < FAILURES_MAX) {
                 call(kind, name, command, next);
             } else {

@@ -4,8 +4,8 @@ import io.fencegate.client.query.LeaseQuery;
 import io.fencegate.client.query.WaitersQuery;
 import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.lease.CommandKind;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.SequencerLimits;
 import io.fencegate.client.session.lease.WaiterPage;
 import io.fencegate.core.grant.Grant;
@@ -37,7 +37,7 @@ public final class LeaseCommands {
     public static Call<Renewed> renew(
             final Scope scope, final Leases leases, final Grant grant, final long ttlMs, final Result<Renewed> result) {
         final LongFunction<LeaseCommand> command = id -> LeaseCommand.renew(id, grant, ttlMs);
-        final Function<LeaseAnswer, Renewed> decoder = response -> {
+        final Function<LeaseResponse, Renewed> decoder = response -> {
             check(leases, grant, response, LeaseVerdict.RENEWED);
             final Grant renewed =
                     new Grant(grant.resource(), grant.token(), grant.clientId(), grant.ttlMs(), response.seal());
@@ -53,7 +53,7 @@ public final class LeaseCommands {
         final LongFunction<LeaseCommand> command = delayMs > 0 || grant.token() == scope.tokenReleased
                 ? id -> LeaseCommand.release(id, grant, delayMs)
                 : ProxyRelease.commandsOf(grant);
-        final Function<LeaseAnswer, Void> decoder = response -> {
+        final Function<LeaseResponse, Void> decoder = response -> {
             check(leases, grant, response, LeaseVerdict.RELEASED);
             scope.tokenReleased = grant.token();
             return null;
@@ -65,12 +65,12 @@ public final class LeaseCommands {
     public static Call<Void> cancel(
             final Scope scope, final Leases leases, final RequestKey key, final Result<Void> result) {
         final Session session = scope.session;
-        final Function<LeaseAnswer, Void> decoder = response -> switch (response.verdict()) {
+        final Function<LeaseResponse, Void> decoder = response -> switch (response.verdict()) {
             case CANCELLED, NOT_WAITING, RELEASED, LEASE_LOST -> null;
             default -> throw Refusals.of(key.name(), 0, response);
         };
         final UnaryOperator<LeaseCommand> releaseIfGranted = last -> {
-            final LeaseAnswer response = last.answer();
+            final LeaseResponse response = last.answer();
             if (response.verdict() == LeaseVerdict.CANCELLED) {
                 // That is also the response if the sequencer has granted the acquire, and has forgotten it since.
                 return key.holderQuery(last);
@@ -111,7 +111,7 @@ public final class LeaseCommands {
     public static Call<LastEnd> lastEnd(final Scope scope, final Grant grant, final Result<LastEnd> result) {
         final String name = grant.resource();
         final LongFunction<LeaseCommand> command = id -> LeaseCommand.describeLastEnd(id, grant);
-        final Function<LeaseAnswer, LastEnd> decoder = response -> {
+        final Function<LeaseResponse, LastEnd> decoder = response -> {
             if (response.lastEnd() == null && response.verdict() != LeaseVerdict.MALFORMED) {
                 throw Refusals.of(name, grant.token(), response);
             }
@@ -137,12 +137,12 @@ public final class LeaseCommands {
                     }
                 },
                 failure -> {});
-        new CommandCall<>(session.background, CommandKind.DESCRIBE_LIMITS, "", command, LeaseAnswer::limits, result)
+        new CommandCall<>(session.background, CommandKind.DESCRIBE_LIMITS, "", command, LeaseResponse::limits, result)
                 .start();
     }
 
     private static void check(
-            final Leases leases, final Grant grant, final LeaseAnswer response, final LeaseVerdict expected) {
+            final Leases leases, final Grant grant, final LeaseResponse response, final LeaseVerdict expected) {
         if (response.verdict() == LeaseVerdict.RELEASED) {
             leases.ids.onReleased(grant);
         }

@@ -1,8 +1,8 @@
 package io.fencegate.proxy.engine.lease;
 
 import io.fencegate.client.session.lease.CommandKind;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.proxy.engine.call.Callbacks;
 import io.fencegate.proxy.engine.call.CommandCall;
@@ -34,7 +34,7 @@ final class ProxyRelease {
 
     /** Asks the sequencer how a lease has ended, and reports that to the principal's client IDs. */
     static void askHowEnded(final Leases leases, final ClientIds.Id id, final Grant ended) {
-        new CommandCall<LeaseAnswer>(
+        new CommandCall<LeaseResponse>(
                         leases.session.background,
                         CommandKind.RELEASE,
                         ended.resource(),

@@ -2,9 +2,9 @@ package io.fencegate.transport.driver.client;
 
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
-import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.transport.driver.server.WakingReceiveEndpoint;
 import io.fencegate.transport.net.HostAddresses;
+import io.fencegate.transport.wakeup.LocalDriver;
 
 /** Installs the channel endpoints and the name resolver of a client's embedded media driver. */
 public final class ClientEndpoints {

@@ -11,7 +11,7 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.StreamCounter;
 import io.aeron.protocol.SetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
-import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.transport.wakeup.LocalDriver;
 import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;

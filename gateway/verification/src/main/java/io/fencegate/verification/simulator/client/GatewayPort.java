@@ -13,7 +13,7 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.AnswerKind;
+import io.fencegate.storage.session.ResponseKind;
 import io.fencegate.verification.simulator.environment.Actor;
 import io.fencegate.verification.simulator.environment.FaultKind;
 import io.fencegate.verification.simulator.gateway.Connection;
@@ -171,7 +171,7 @@ final class GatewayPort implements SessionPort {
             }
             default -> throw new IllegalStateException("kind=" + reply.kind());
         }
-        isServed |= reply.kind() != AnswerKind.WELCOME;
+        isServed |= reply.kind() != ResponseKind.WELCOME;
     }
 
     private void onProgress() {
@@ -217,7 +217,7 @@ final class GatewayPort implements SessionPort {
                 reply.sequence(),
                 reply.generation(),
                 reply.position());
-        if (reply.kind() == AnswerKind.OPENED_AND_WRITTEN) {
+        if (reply.kind() == ResponseKind.OPENED_AND_WRITTEN) {
             context.counters().count(FaultKind.WRITTEN_WITH_OPEN);
             calls.onOpenedAndWritten(writer, reply);
             writer.onOpenedAndWritten(reply.correlationId(), found, reply.offset());

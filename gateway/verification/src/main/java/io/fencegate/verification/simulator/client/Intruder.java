@@ -3,7 +3,7 @@ package io.fencegate.verification.simulator.client;
 import io.fencegate.codecs.wire.GrantedDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.core.grant.Grant;
-import io.fencegate.storage.session.AnswerKind;
+import io.fencegate.storage.session.ResponseKind;
 import io.fencegate.verification.simulator.environment.Actor;
 import io.fencegate.verification.simulator.environment.FaultKind;
 import io.fencegate.verification.simulator.environment.SeededRandom;
@@ -161,7 +161,7 @@ public final class Intruder extends Actor {
     }
 
     private void onReply(final Reply reply) {
-        if (reply.kind() == AnswerKind.WELCOME) {
+        if (reply.kind() == ResponseKind.WELCOME) {
             isWelcome = true;
             unsent.forEach(connection.requests()::send);
             unsent.clear();

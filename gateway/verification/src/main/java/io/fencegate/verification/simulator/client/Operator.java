@@ -23,7 +23,7 @@ public final class Operator {
     private final CallLog calls;
     private final RequestIds requestIds;
     private final FaultCounters counters;
-    private final Consumer<LeaseCommand> outlet;
+    private final Consumer<LeaseCommand> sink;
     private LeaseCommand limitsAsked;
 
     Operator(
@@ -31,24 +31,23 @@ public final class Operator {
             final CallLog calls,
             final RequestIds requestIds,
             final FaultCounters counters,
-            final Consumer<LeaseCommand> outlet) {
+            final Consumer<LeaseCommand> sink) {
         this.clientId = clientId;
         this.calls = calls;
         this.requestIds = requestIds;
         this.counters = counters;
-        this.outlet = outlet;
+        this.sink = sink;
     }
 
     /** Tells the sequencer which token gateways have seen. @param token of whatever grant */
     public void raiseFloor(final long token) {
-        outlet.accept(LeaseCommand.raiseFloor(clientId, requestIds.next(), "", new Fence(token, 0, 0)));
+        sink.accept(LeaseCommand.raiseFloor(clientId, requestIds.next(), "", new Fence(token, 0, 0)));
     }
 
     /** Shows the sequencer a proof that no gateway made. @param resource named @param token named @param proof made up */
     public void showFalseProof(final String resource, final long token, final long proof) {
         counters.count(FaultKind.FALSE_PROOF);
-        outlet.accept(
-                LeaseCommand.raiseFloor(clientId, requestIds.next(), resource, new Fence(token, clientId, proof)));
+        sink.accept(LeaseCommand.raiseFloor(clientId, requestIds.next(), resource, new Fence(token, clientId, proof)));
     }
 
     /** Sets a limit, if the limits are known; else asks for them. @param limit which @param value that it shall have */
@@ -61,7 +60,7 @@ public final class Operator {
             counters.count(FaultKind.LIMIT_SET);
             limitsAsked = LeaseCommand.changeLimits(clientId, requestIds.next(), known.with(limit, value));
         }
-        outlet.accept(limitsAsked);
+        sink.accept(limitsAsked);
     }
 
     /** Ends a lease. */
@@ -69,7 +68,7 @@ public final class Operator {
         holding.revoke = LeaseCommand.revoke(clientId, requestIds.next(), holding.resource, token);
         holding.revokeOp = calls.nextOp();
         calls.onCalled(EventKind.REVOKE_CALLED, holding.revokeOp, new Grant(holding.resource, token, clientId, 1, 0));
-        outlet.accept(holding.revoke);
+        sink.accept(holding.revoke);
     }
 
     /** The revoke is done. Returns the fresh grant, which has no lease, or null. */

@@ -1,8 +1,8 @@
 package io.fencegate.verification.simulator.client;
 
 import io.aeron.Publication;
-import io.fencegate.client.sequencer.CommandOutlet;
 import io.fencegate.client.sequencer.CommandPublisher;
+import io.fencegate.client.sequencer.CommandSink;
 import io.fencegate.client.sequencer.EgressAdapter;
 import io.fencegate.client.sequencer.EgressHandler;
 import io.fencegate.client.sequencer.IdentifyPublisher;
@@ -32,7 +32,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>One thread.
  */
-public final class SequencerPort implements SequencerTransport, CommandOutlet {
+public final class SequencerPort implements SequencerTransport, CommandSink {
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Actor client;

@@ -1,13 +1,13 @@
 package io.fencegate.verification.simulator.gateway;
 
 import io.fencegate.storage.flow.DutyCycle;
+import io.fencegate.storage.flow.EventLoopCounters;
 import io.fencegate.storage.flow.GatewayRules;
 import io.fencegate.storage.flow.RecoveringRules;
 import io.fencegate.storage.flow.RequestHandler;
-import io.fencegate.storage.flow.Tally;
-import io.fencegate.storage.session.Answer;
-import io.fencegate.storage.session.AnswerKind;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.PendingResponse;
+import io.fencegate.storage.session.ResponseKind;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.verification.simulator.environment.SeededRandom;
@@ -28,7 +28,7 @@ public final class FrontEnd {
     private final Map<Connection, SimulatedSession> sessions = new LinkedHashMap<>();
     private final Set<Connection> ended = new HashSet<>();
     private final ArrayDeque<Request> overheard = new ArrayDeque<>();
-    private final Tally verdicts = new UncountedVerdicts();
+    private final EventLoopCounters verdicts = new UncountedVerdicts();
     private final GatewaySettings settings;
     private final SeededRandom random;
     private final Host host;
@@ -46,7 +46,7 @@ public final class FrontEnd {
         long generation();
 
         /** Called when an OPENED has been sent. @param answer borrowed */
-        void onOpened(Answer answer);
+        void onOpened(PendingResponse answer);
     }
 
     /**
@@ -139,13 +139,13 @@ public final class FrontEnd {
         return List.copyOf(overheard);
     }
 
-    /** {@return the outlet that sends responses to the clients} */
-    public Outlet responses() {
+    /** {@return the sink that sends responses to the clients} */
+    public ResponseSink responses() {
         return this::send;
     }
 
     /** {@return counters that discard their counts} */
-    public Tally verdicts() {
+    public EventLoopCounters verdicts() {
         return verdicts;
     }
 
@@ -175,18 +175,18 @@ public final class FrontEnd {
         session.connection().refuse();
     }
 
-    private Outlet.Result send(final Session session, final Answer answer, final long durablePosition) {
+    private ResponseSink.Result send(final Session session, final PendingResponse answer, final long durablePosition) {
         if (random.once(settings.blockedPercent())) {
-            return Outlet.Result.BLOCKED;
+            return ResponseSink.Result.BLOCKED;
         }
         final Connection connection = selected.connection();
-        final Reply reply = answer.kind() == AnswerKind.WELCOME
+        final Reply reply = answer.kind() == ResponseKind.WELCOME
                 ? Reply.welcome(connection, answer, session, host.journalId(), host.generation())
                 : Reply.of(connection, answer, session);
         connection.replies().send(reply);
-        if (answer.kind() == AnswerKind.OPENED || answer.kind() == AnswerKind.OPENED_AND_WRITTEN) {
+        if (answer.kind() == ResponseKind.OPENED || answer.kind() == ResponseKind.OPENED_AND_WRITTEN) {
             host.onOpened(answer);
         }
-        return Outlet.Result.SENT;
+        return ResponseSink.Result.SENT;
     }
 }

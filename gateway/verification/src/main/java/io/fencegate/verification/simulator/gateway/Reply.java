@@ -2,8 +2,8 @@ package io.fencegate.verification.simulator.gateway;
 
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.Answer;
-import io.fencegate.storage.session.AnswerKind;
+import io.fencegate.storage.session.PendingResponse;
+import io.fencegate.storage.session.ResponseKind;
 import io.fencegate.storage.session.Session;
 
 /**
@@ -24,7 +24,7 @@ import io.fencegate.storage.session.Session;
  */
 public record Reply(
         Connection connection,
-        AnswerKind kind,
+        ResponseKind kind,
         Verdict verdict,
         long correlationId,
         long token,
@@ -49,8 +49,8 @@ public record Reply(
      */
     public record Place(long generation, long position, long offset) {}
 
-    static Reply of(final Connection connection, final Answer answer, final Session session) {
-        final boolean hasOffset = answer.kind() == AnswerKind.TRIMMED || session.usesOffsets() && answer.hasOffset();
+    static Reply of(final Connection connection, final PendingResponse answer, final Session session) {
+        final boolean hasOffset = answer.kind() == ResponseKind.TRIMMED || session.usesOffsets() && answer.hasOffset();
         return new Reply(
                 connection,
                 answer.kind(),
@@ -71,7 +71,7 @@ public record Reply(
 
     static Reply welcome(
             final Connection connection,
-            final Answer answer,
+            final PendingResponse answer,
             final Session session,
             final long journalId,
             final long generation) {

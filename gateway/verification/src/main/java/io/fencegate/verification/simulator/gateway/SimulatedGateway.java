@@ -9,7 +9,7 @@ import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.storage.flow.RulesContext;
 import io.fencegate.storage.flow.ServingRules;
 import io.fencegate.storage.recovery.FenceRecovery;
-import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.PendingResponse;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;
@@ -364,7 +364,7 @@ public final class SimulatedGateway extends Actor {
         }
 
         @Override
-        public void onOpened(final Answer answer) {
+        public void onOpened(final PendingResponse answer) {
             if (settings.disk().ceilingHeadroom() > 0) {
                 acknowledged.merge(nameOf(answer.handle()), answer.token(), Math::max);
             }

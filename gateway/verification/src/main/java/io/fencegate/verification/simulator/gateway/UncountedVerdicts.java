@@ -1,10 +1,10 @@
 package io.fencegate.verification.simulator.gateway;
 
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.flow.Tally;
+import io.fencegate.storage.flow.EventLoopCounters;
 
 /** Verdicts are counted by the histories' readers. Any thread. */
-final class UncountedVerdicts implements Tally {
+final class UncountedVerdicts implements EventLoopCounters {
     @Override
     public void count(final Verdict verdict) {
         // The answer itself is in the history.

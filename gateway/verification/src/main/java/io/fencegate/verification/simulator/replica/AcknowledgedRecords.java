@@ -1,7 +1,7 @@
 package io.fencegate.verification.simulator.replica;
 
 import io.fencegate.journal.recovery.RecordView;
-import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.PendingResponse;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;
@@ -51,7 +51,7 @@ final class AcknowledgedRecords {
         return fenceHighest;
     }
 
-    void onOpened(final String resource, final Answer answer) {
+    void onOpened(final String resource, final PendingResponse answer) {
         fenceHighest = Math.max(fenceHighest, answer.token());
         history.add(Event.at(scheduler.nowNs(), ACTOR, EventKind.OPEN_ANSWERED)
                 .resource(resource)

@@ -6,7 +6,7 @@ import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.replica.log.ReplicaSnapshot;
 import io.fencegate.replica.state.DivergedJournalException;
 import io.fencegate.replica.state.UnfitMemberException;
-import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.PendingResponse;
 import io.fencegate.verification.simulator.disk.ProcessDiedException;
 import io.fencegate.verification.simulator.environment.Actor;
 import io.fencegate.verification.simulator.environment.FaultKind;
@@ -391,7 +391,7 @@ public final class SimulatedMember extends Actor {
         }
 
         @Override
-        public void onOpened(final Answer answer) {
+        public void onOpened(final PendingResponse answer) {
             context.acknowledged().onOpened(service.nameOf(answer.handle()), answer);
         }
     }

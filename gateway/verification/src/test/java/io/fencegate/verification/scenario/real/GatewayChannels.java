@@ -9,9 +9,9 @@ import io.fencegate.storage.admission.Endpoints;
  * @param endpoints of the gateway
  * @param channel as the client library wants it
  * @param requests channel of who speaks by hand, to be followed by parameters
- * @param answers channel of what comes back
+ * @param responses channel of what comes back
  */
-record GatewayChannels(Endpoints endpoints, String channel, String requests, String answers) {
+record GatewayChannels(Endpoints endpoints, String channel, String requests, String responses) {
     static GatewayChannels ipc() {
         return new GatewayChannels(Endpoints.ipc(), "aeron:ipc", "aeron:ipc?", "aeron:ipc?control-mode=response");
     }

@@ -153,7 +153,7 @@ final class WireClient implements GatewayClient {
         if (requests != null) {
             return;
         }
-        answers = aeron.addSubscription(channels.answers(), ANSWER_STREAM_ID);
+        answers = aeron.addSubscription(channels.responses(), ANSWER_STREAM_ID);
         requests = aeron.addExclusivePublication(
                 channels.requests() + "term-length=1m|response-correlation-id=" + answers.registrationId(),
                 REQUEST_STREAM_ID);

@@ -6,7 +6,7 @@ import io.fencegate.client.session.lease.AcquireSession;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseSession;
 import io.fencegate.core.grant.Grant;
-import io.fencegate.storage.session.AnswerKind;
+import io.fencegate.storage.session.ResponseKind;
 import io.fencegate.verification.scenario.script.Call;
 import io.fencegate.verification.simulator.client.SequencerPort;
 import io.fencegate.verification.simulator.environment.Actor;
@@ -147,7 +147,7 @@ final class ScriptedClient extends Actor {
                 sequencer.onEgress(egress, nowNs());
             } else if (message instanceof Reply reply
                     && reply.connection() == connection
-                    && reply.kind() != AnswerKind.WELCOME) {
+                    && reply.kind() != ResponseKind.WELCOME) {
                 replies.add(reply);
             }
         }

@@ -2,8 +2,8 @@ package io.fencegate.verification.scenario.simulated;
 
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.lease.AcquireSession;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.PayloadCrc;
@@ -295,7 +295,7 @@ final class SimulatorFixture implements Fixture {
         };
     }
 
-    private static Response response(final ScriptedClient client, final Call call, final LeaseAnswer answer) {
+    private static Response response(final ScriptedClient client, final Call call, final LeaseResponse answer) {
         if (call.kind() == Call.Kind.DESCRIBE && answer.state() != null) {
             return Response.of("DESCRIBED")
                     .token("current", answer.state().token())

@@ -12,9 +12,9 @@ import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.flow.TrimRequest;
-import io.fencegate.storage.session.Answer;
-import io.fencegate.storage.session.AnswerKind;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.PendingResponse;
+import io.fencegate.storage.session.ResponseKind;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
@@ -176,12 +176,12 @@ final class Churn {
         } else if (action < 80) {
             gateway.journal.synced(gateway.journal.fenceOffset(), random.between(0, 1) * gateway.journal.position());
         } else {
-            session.answers()
+            session.responses()
                     .release(
                             session,
                             gateway.rules.durablePosition(),
                             gateway.rules.fenceOffsetSynced(),
-                            gateway.rules.outlet());
+                            gateway.rules.sink());
         }
     }
 
@@ -286,9 +286,10 @@ final class Churn {
         return new OpenRequest().name(new UnsafeBuffer(name), 0, name.length).grant(ticket.token(), 1, 0);
     }
 
-    private Outlet.Result onResponse(final Session session, final Answer answer, final long durablePosition) {
-        if (answer.kind() == AnswerKind.WELCOME) {
-            return Outlet.Result.SENT;
+    private ResponseSink.Result onResponse(
+            final Session session, final PendingResponse answer, final long durablePosition) {
+        if (answer.kind() == ResponseKind.WELCOME) {
+            return ResponseSink.Result.SENT;
         }
         final Pending request = clients.get(session).pending().remove();
         final Ticket ticket = request.ticket();
@@ -300,7 +301,7 @@ final class Churn {
         }
         if (answer.verdict() == Verdict.OPENED) {
             clients.get(session).writers().add(new Writer(ticket, answer.handle(), new long[] {answer.sequenceLast()}));
-        } else if (answer.kind() == AnswerKind.TRIMMED) {
+        } else if (answer.kind() == ResponseKind.TRIMMED) {
             if (answer.verdict() == Verdict.ACCEPTED && isUndeleted) {
                 surelyMarked.add(ticket.name());
             }
@@ -309,12 +310,12 @@ final class Churn {
             if (!request.isDeletion() && isUndeleted) {
                 surelyPresent.add(ticket.name());
             }
-        } else if (answer.kind() == AnswerKind.LAST_RECORD) {
+        } else if (answer.kind() == ResponseKind.LAST_RECORD) {
             assertEquals(ticket.name(), tickets.get((int) answer.token() - 1).name(), "a read finds its own resource");
-        } else if (answer.kind() == AnswerKind.REQUEST_REFUSED) {
+        } else if (answer.kind() == ResponseKind.REQUEST_REFUSED) {
             assertFalse(request.wasPresent() && isUndeleted, () -> "S5: " + request);
         }
-        return Outlet.Result.SENT;
+        return ResponseSink.Result.SENT;
     }
 
     private void see(final String event) {

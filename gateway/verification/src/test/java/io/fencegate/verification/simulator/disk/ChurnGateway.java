@@ -8,15 +8,15 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceLogAudit;
 import io.fencegate.journal.recovery.FenceState;
+import io.fencegate.storage.flow.EventLoopCounters;
 import io.fencegate.storage.flow.RulesContext;
 import io.fencegate.storage.flow.ServingRules;
-import io.fencegate.storage.flow.Tally;
 import io.fencegate.storage.recovery.FenceRecovery;
-import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.SessionLimits;
 
 /** One run of the shipped fencing rules and recovery on a simulated disk, with a tiny table. */
-final class ChurnGateway implements AutoCloseable, Tally, DiskListener {
+final class ChurnGateway implements AutoCloseable, EventLoopCounters, DiskListener {
     final JournalWriter journal;
     final OffHeapFenceTable fences;
     ServingRules rules;
@@ -28,7 +28,7 @@ final class ChurnGateway implements AutoCloseable, Tally, DiskListener {
         journal = new JournalWriter(disk, new DiskSettings(isSynced, 0, 0, Long.MAX_VALUE / 4), this);
     }
 
-    void start(final Outlet responses) {
+    void start(final ResponseSink responses) {
         fences.raiseFloor(journal.start(0, new FenceRecovery(fences, "simulated", false, () -> {})));
         rules = new ServingRules(
                 new RulesContext(fences, Sealer.none(), journal, journal, isSynced),

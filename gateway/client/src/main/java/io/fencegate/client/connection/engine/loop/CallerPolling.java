@@ -1,7 +1,7 @@
 package io.fencegate.client.connection.engine.loop;
 
 import io.fencegate.client.connection.engine.future.Futures;
-import io.fencegate.codecs.idle.ResponseIdleStrategy;
+import io.fencegate.transport.idle.ResponseIdleStrategy;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;

@@ -12,8 +12,8 @@ import io.fencegate.client.lease.WatchListener;
 import io.fencegate.client.query.LeaseQuery;
 import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.sequencer.SequencerLink;
-import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.client.session.writer.WriterState;
 import io.fencegate.client.takeover.TrimGuard;
@@ -43,7 +43,7 @@ public final class Queries {
     private final Map<Integer, QueryQueue<LastRecord>> reads = new HashMap<>();
 
     private final QueryQueue<LeaseState> descriptions;
-    private final QueryQueue<LeaseAnswer> confirmations;
+    private final QueryQueue<LeaseResponse> confirmations;
     private final QueryQueue<Boolean> others;
     private final QueryQueue<Boolean> opens;
 
@@ -51,7 +51,7 @@ public final class Queries {
         this.loop = loop;
         this.feeds = feeds;
         descriptions = new QueryQueue<>(loop, "sequencer", COMMANDS_MAX, LeaseState::token);
-        confirmations = new QueryQueue<>(loop, "sequencer", COMMANDS_MAX, LeaseAnswer::token);
+        confirmations = new QueryQueue<>(loop, "sequencer", COMMANDS_MAX, LeaseResponse::token);
         others = new QueryQueue<>(loop, "sequencer", OTHERS_MAX, isDone -> 0);
         opens = new QueryQueue<>(loop, "gateway", OTHERS_MAX, isDone -> 0);
 
@@ -132,7 +132,7 @@ public final class Queries {
 
     /** Returns whether the sequencer still has a lease. It asks with the shortest renewal, which needs no other right. */
     public boolean isLive(final Grant grant) {
-        final LeaseAnswer response = confirmations.call(grant.resource(), client -> {
+        final LeaseResponse response = confirmations.call(grant.resource(), client -> {
             final SequencerLink link = client.leaseCalls().link();
             final LeaseCommand renewal =
                     LeaseCommand.renew(link.engine().requestIds().next(), grant, LockRequest.TTL_MIN_MS);

@@ -1,2 +1,0 @@
-/** Internal: idle strategies. Released signatures have this package's name. */
-package io.fencegate.codecs.idle;

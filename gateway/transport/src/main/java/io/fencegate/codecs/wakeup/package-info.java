@@ -1,2 +1,0 @@
-/** Internal: waking sleeping agents and media drivers. Released signatures have this package's name. */
-package io.fencegate.codecs.wakeup;

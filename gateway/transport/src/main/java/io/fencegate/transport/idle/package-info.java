@@ -1,0 +1,2 @@
+/** Internal: idle strategies. Released signatures have this package's name. */
+package io.fencegate.transport.idle;

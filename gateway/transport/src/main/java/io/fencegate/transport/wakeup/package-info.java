@@ -1,0 +1,2 @@
+/** Internal: waking sleeping agents and media drivers. Released signatures have this package's name. */
+package io.fencegate.transport.wakeup;

@@ -1,0 +1,18 @@
+package io.fencegate.storage.eventloop;
+
+import io.fencegate.storage.flow.RequestHandler;
+import io.fencegate.verification.fuzz.Listener;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** What clients send to a gateway. */
+public final class RequestFuzz {
+    private RequestFuzz() {}
+
+    /** Called by Jazzer. @param bytes any message */
+    public static void fuzzerTestOneInput(final byte[] bytes) {
+        final Listener listener = new Listener();
+        new RequestDecoder(listener.as(RequestHandler.class))
+                .onMessage(null, new UnsafeBuffer(bytes), 0, bytes.length, bytes.length);
+        listener.mustHaveHeardOnce();
+    }
+}
