@@ -85,6 +85,8 @@
         <jmh.version>1.37</jmh.version>
         <!-- XChart: the percentile plots of benchmarks, drawn without a display; one jar that needs no other. -->
         <xchart.version>4.0.4</xchart.version>
+        <!-- Jackson: the JSON of commands and logs. Not managed, so that the starter is tested with Boot's version. -->
+        <jackson.version>3.3.0</jackson.version>
         <!-- picocli: the command line. -->
         <picocli.version>4.7.7</picocli.version>
         <!-- Prometheus' client: serves counters in its text formats. -->

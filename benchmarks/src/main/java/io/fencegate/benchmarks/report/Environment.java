@@ -1,12 +1,13 @@
 package io.fencegate.benchmarks.report;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.benchmarks.run.ProgramOutput;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The machine, JVM and sources of a run. Immutable.
@@ -38,13 +39,13 @@ public record Environment(
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
-    public JsonObject toJson() {
-        return new JsonObject()
+    public ObjectNode toJson() {
+        return Json.object()
                 .put("processor", processor)
                 .put("cores", cores)
                 .put("kernel", kernel)
                 .put("jdk", jdk)
-                .put("flags", flags)
+                .set("flags", Json.strings(flags))
                 .put("commit", commit)
                 .put("load", load);
     }

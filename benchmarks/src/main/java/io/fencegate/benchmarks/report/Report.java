@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.report;
 
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
@@ -44,7 +45,7 @@ public final class Report implements Results {
         title = what + ", Fencegate " + environment.commit() + ", " + environment.jdk();
         if (!isJson) {
             terminal.print(title);
-            terminal.print(environment.toJson().toString());
+            terminal.print(Json.text(environment.toJson()));
         }
     }
 
@@ -62,8 +63,7 @@ public final class Report implements Results {
     /** Prints the rows. As text, the table of this name replaces them if there is one. The name may be null. */
     public void print(final String table) {
         if (isJson) {
-            rows.forEach(row -> terminal.print(
-                    Table.json(row).put("environment", environment.toJson()).toString()));
+            rows.forEach(row -> terminal.print(Json.text(Table.json(row).set("environment", environment.toJson()))));
         } else if (tables.containsKey(table)) {
             terminal.print(tables.get(table));
         } else {

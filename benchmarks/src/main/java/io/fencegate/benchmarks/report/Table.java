@@ -1,12 +1,13 @@
 package io.fencegate.benchmarks.report;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Measure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats the rows of a report as text, Markdown or JSON. */
 public final class Table {
@@ -50,24 +51,24 @@ public final class Table {
         return text.toString();
     }
 
-    public static JsonObject json(final Measure row) {
-        final JsonObject figures = new JsonObject();
+    public static ObjectNode json(final Measure row) {
+        final ObjectNode figures = Json.object();
         for (final Figure figure : row.figures()) {
-            figures.put(
+            figures.set(
                     figure.name(),
-                    new JsonObject()
+                    Json.object()
                             .put("median", Numbers.rounded(figure.spread().median()))
                             .put("min", Numbers.rounded(figure.spread().min()))
                             .put("max", Numbers.rounded(figure.spread().max()))
                             .put("unit", figure.unit()));
         }
-        return new JsonObject()
+        return Json.object()
                 .put("id", row.id())
                 .put("measure", row.what())
                 .put("goal", row.goal().toString())
                 .put("outcome", row.outcome().toString())
-                .put("figures", figures)
-                .put("notes", row.notes());
+                .set("figures", figures)
+                .set("notes", Json.strings(row.notes()));
     }
 
     private static List<String> cells(final Measure row) {

@@ -46,6 +46,7 @@ final class Rehearsal {
     private static final Pattern LOADED = Pattern.compile("(io/fencegate/.*|io/aeron/.*"
             + "|org/agrona/(collections/|concurrent/)?[^/]*"
             + "|io/netty/(bootstrap|buffer|channel(/nio)?|handler/ssl|internal/tcnative|util(/concurrent|/internal)?)/[^/]*"
+            + "|tools/jackson/databind/node/[^/]*"
             + "|io/prometheus/metrics/(config|exporter|expositionformats)/.*)[.]class");
 
     private static final Terminal SILENT = new Terminal(
@@ -116,7 +117,7 @@ final class Rehearsal {
             return List.of(
                     Fencegate.run(SILENT, "read", "x", config, dir),
                     Fencegate.run(SILENT, "write", "x", "--ticket", ticket, config, dir),
-                    Fencegate.run(SILENT, "release", ticket, config, dir),
+                    Fencegate.run(SILENT, "release", ticket, "--json", config, dir),
                     // Last, because it takes over the handling of signals.
                     Fencegate.run(SILENT, "acquire", "x", "--wait=0s", config, dir));
         }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
 import java.io.ByteArrayOutputStream;
@@ -233,8 +233,8 @@ class UsageTest {
     @Test
     void howACommandEndedIsToldAlsoWhereNobodyReadsTheRest() {
         final ByteArrayOutputStream err = new ByteArrayOutputStream();
-        final CommandException inDoubt =
-                new CommandException(ExitCode.NOT_REACHABLE, "in doubt", new JsonObject().put("verdict", "IN_DOUBT"));
+        final CommandException inDoubt = new CommandException(
+                ExitCode.NOT_REACHABLE, "in doubt", Json.object().put("verdict", "IN_DOUBT"));
 
         final int exitCode = new Failures(InProcess.unread(err)).report(inDoubt, true);
 

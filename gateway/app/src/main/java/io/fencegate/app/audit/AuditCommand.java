@@ -6,7 +6,7 @@ import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.journal.BackupChoice;
 import io.fencegate.app.journal.JournalLocation;
 import io.fencegate.app.lifecycle.ShutdownSignal;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.report.FailureText;
@@ -293,9 +293,7 @@ public final class AuditCommand implements Callable<Integer> {
 
     private void printHash(final JournalHash result) {
         terminal.print(
-                format == RowFormat.JSON
-                        ? new JsonObject().put("hash", result.toString()).toString()
-                        : "hash=" + result);
+                format == RowFormat.JSON ? Json.text(Json.object().put("hash", result.toString())) : "hash=" + result);
     }
 
     private ExitCode compare(final Path journal) {
@@ -309,10 +307,7 @@ public final class AuditCommand implements Callable<Integer> {
         if (actual.equals(expected)) {
             terminal.print(
                     format == RowFormat.JSON
-                            ? new JsonObject()
-                                    .put("same", true)
-                                    .put("hash", actual.toString())
-                                    .toString()
+                            ? Json.text(Json.object().put("same", true).put("hash", actual.toString()))
                             : "same: the records match the hash: hash=" + actual);
             return ExitCode.DONE;
         }
@@ -343,7 +338,7 @@ public final class AuditCommand implements Callable<Integer> {
                 "verifying the journal: dir=" + journal,
                 () -> copy && !isBackup ? JournalVerifier.verifyCopy(journal) : JournalVerifier.verify(journal));
         if (format == RowFormat.JSON) {
-            terminal.print(AuditReport.json(report).toString());
+            terminal.print(Json.text(AuditReport.json(report)));
         } else {
             terminal.print(AuditReport.text(report));
         }

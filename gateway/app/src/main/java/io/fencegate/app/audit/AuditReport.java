@@ -1,9 +1,10 @@
 package io.fencegate.app.audit;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.recovery.JournalCorruptException;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Formats the result of a journal verification as text or JSON.
@@ -45,10 +46,10 @@ public final class AuditReport {
         return text.toString();
     }
 
-    static JsonObject json(final JournalReport report) {
-        final JsonObject refusals = new JsonObject();
+    static ObjectNode json(final JournalReport report) {
+        final ObjectNode refusals = Json.object();
         report.refusalsByVerdict().forEach((code, count) -> refusals.put(verdict(code), count));
-        final JsonObject json = new JsonObject()
+        final ObjectNode json = Json.object()
                 .put("intact", report.isIntact())
                 .put("journalId", String.format("%016x", report.journalId()))
                 .put("records", records(report))
@@ -56,13 +57,13 @@ public final class AuditReport {
                 .put("resources", report.resources())
                 .put("fencesRaised", report.fencesRaised())
                 .put("writesAccepted", report.writesAccepted())
-                .put("refused", refusals)
+                .set("refused", refusals)
                 .put("syncedPosition", report.syncedPosition());
         if (report.positionFirst() > 1) {
             json.put("trimmedBelow", report.positionFirst());
         }
         if (report.torn() != null) {
-            json.put(
+            json.set(
                     "torn",
                     location(
                             report.torn().file(),
@@ -71,7 +72,7 @@ public final class AuditReport {
         }
         if (!report.isIntact()) {
             final JournalCorruptException violation = report.violation();
-            json.put("violation", location(violation.file(), violation.position(), violation.reason()));
+            json.set("violation", location(violation.file(), violation.position(), violation.reason()));
         }
         return json;
     }
@@ -81,8 +82,8 @@ public final class AuditReport {
         return Math.max(0, report.positionLast() + 1 - report.positionFirst());
     }
 
-    private static JsonObject location(final String file, final long position, final String reason) {
-        return new JsonObject().put("file", file).put("position", position).put("reason", reason);
+    private static ObjectNode location(final String file, final long position, final String reason) {
+        return Json.object().put("file", file).put("position", position).put("reason", reason);
     }
 
     /** Returns the name of a journaled verdict, or its code if this build does not know it. */

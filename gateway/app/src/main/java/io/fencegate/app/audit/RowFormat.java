@@ -1,6 +1,6 @@
 package io.fencegate.app.audit;
 
-import io.fencegate.app.output.JsonObject;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** The audit's output formats. Cells are appended to a reused buffer, so that printing keeps up with reading. */
 enum RowFormat {
@@ -48,7 +48,9 @@ enum RowFormat {
             if (column.isNumber()) {
                 row.append(text);
             } else {
-                JsonObject.quote(row, text);
+                row.append('"');
+                JsonStringEncoder.getInstance().quoteAsString(text, row);
+                row.append('"');
             }
         }
 

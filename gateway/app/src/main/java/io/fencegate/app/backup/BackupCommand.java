@@ -3,7 +3,7 @@ package io.fencegate.app.backup;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.journal.JournalChoice;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.ClientCommand;
@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate backup}: adds a verified backup of a journal to a target directory. */
 @Command(
@@ -213,7 +214,7 @@ public final class BackupCommand extends ClientCommand {
             final Optional<String> warning,
             final String rules,
             final Optional<String> rulesWarning) {
-        final JsonObject json = new JsonObject()
+        final ObjectNode json = Json.object()
                 .put("backup", backup.directory().toString())
                 .put("position", backup.position())
                 .put("bytesCopied", backup.bytesCopied())
@@ -224,7 +225,7 @@ public final class BackupCommand extends ClientCommand {
         terminal()
                 .print(
                         json()
-                                ? json.toString()
+                                ? Json.text(json)
                                 : "BACKED_UP backup=" + backup.directory() + " position=" + backup.position()
                                         + " bytesCopied=" + backup.bytesCopied() + " rules=" + rules
                                         + (warning.isEmpty() ? "" : " complete=false"));

@@ -4,7 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.lifecycle.TerminalListener;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.ClientCommand;
@@ -293,17 +293,14 @@ public final class RestoreCommand extends ClientCommand {
         terminal()
                 .print(
                         json()
-                                ? RulesRestore.withOutcomes(
-                                                new JsonObject()
-                                                        .put(
-                                                                "backup",
-                                                                restore.backup().toString())
-                                                        .put("position", restore.position())
-                                                        .putExact("floor", floor)
-                                                        .put("journal", journal.toString())
-                                                        .put("complete", isComplete),
-                                                rules)
-                                        .toString()
+                                ? Json.text(RulesRestore.withOutcomes(
+                                        Json.object()
+                                                .put("backup", restore.backup().toString())
+                                                .put("position", restore.position())
+                                                .setAll(Json.exact("floor", floor))
+                                                .put("journal", journal.toString())
+                                                .put("complete", isComplete),
+                                        rules))
                                 : "RESTORED backup=" + restore.backup() + " position=" + restore.position() + " floor="
                                         + floor + " journal=" + journal + rules.text()
                                         + (isComplete ? "" : " complete=false"));

@@ -3,7 +3,7 @@ package io.fencegate.app.backup;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.lifecycle.TerminalListener;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Puts a backup's access rules and limits into a sequencer in which they were never changed.
@@ -63,7 +64,7 @@ final class RulesRestore {
     }
 
     /** Adds the outcomes of a restore of rules to an object, and returns the object. */
-    static JsonObject withOutcomes(final JsonObject json, final RulesChange.Result result) {
+    static ObjectNode withOutcomes(final ObjectNode json, final RulesChange.Result result) {
         return json.put("accessRules", result.access().label())
                 .put("limits", result.limits().label());
     }
@@ -105,12 +106,12 @@ final class RulesRestore {
                                 + "; name another backup, or set them with fencegate sequencer access and limits"));
         final boolean isStopped = !hasEndpoints() && StoppedSequencer.isIn(settings, directory);
         final Result result = saved.isEmpty() ? Result.NONE : restore(saved, settings, isStopped, true);
-        final JsonObject json = new JsonObject()
+        final ObjectNode json = Json.object()
                 .put("backup", backup.toString())
                 .put("savedAt", saved.savedAt().toString());
         terminal.print(
                 isJson
-                        ? withOutcomes(json, result).toString()
+                        ? Json.text(withOutcomes(json, result))
                         : "RULES backup=" + backup + " savedAt=" + saved.savedAt() + " accessRules="
                                 + result.access().label() + " limits="
                                 + result.limits().label());

@@ -1,16 +1,17 @@
 package io.fencegate.app.cli;
 
 import io.fencegate.app.output.JournalJson;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.Refusal;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Ends a command with an exit code and a one-line message: what failed, on which value, and what to do. */
 public final class CommandException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final ExitCode exitCode;
-    private final transient JsonObject details;
+    private final transient ObjectNode details;
 
     public CommandException(final ExitCode exitCode, final String message) {
         this(exitCode, message, null);
@@ -21,7 +22,7 @@ public final class CommandException extends RuntimeException {
      *
      * @param details printed on standard output with {@code --json}; may be null
      */
-    public CommandException(final ExitCode exitCode, final String message, final JsonObject details) {
+    public CommandException(final ExitCode exitCode, final String message, final ObjectNode details) {
         super(message);
         this.exitCode = exitCode;
         this.details = details;
@@ -40,13 +41,13 @@ public final class CommandException extends RuntimeException {
     }
 
     /** Returns the details for {@code --json}, or null if there are none. */
-    public JsonObject details() {
+    public ObjectNode details() {
         return details;
     }
 
-    private static JsonObject detailsOf(final Refusal refusal) {
-        final JsonObject details = new JsonObject().put("verdict", refusal.verdict());
-        refusal.registered().ifPresent(entry -> details.put("registered", JournalJson.of(entry)));
+    private static ObjectNode detailsOf(final Refusal refusal) {
+        final ObjectNode details = Json.object().put("verdict", refusal.verdict());
+        refusal.registered().ifPresent(entry -> details.set("registered", JournalJson.of(entry)));
         return details;
     }
 }

@@ -1,6 +1,6 @@
 package io.fencegate.app.cli;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.ServerLog;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.AeronSettings;
@@ -206,12 +206,11 @@ public final class ConfigurationOptions {
             final String text = configuration.text(setting);
             final String origin = configuration.origin(setting);
             if (json) {
-                terminal.print(new JsonObject()
+                terminal.print(Json.text(Json.object()
                         .put("setting", setting.name())
                         .put("value", text)
                         .put("origin", origin)
-                        .put("help", setting.help())
-                        .toString());
+                        .put("help", setting.help())));
             } else {
                 // If this output is loaded as a file, the default node count could contradict the list of members.
                 final boolean isUnused = setting == Settings.SEQUENCER_NODES

@@ -1,6 +1,6 @@
 package io.fencegate.app.cli;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.OutputClosedException;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.ConfigurationException;
@@ -18,6 +18,7 @@ import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Turns any exception that ends a command into a one-line message and an exit code. It never prints a stack trace.
@@ -97,17 +98,16 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
                 : message + "; in a container, mount a writable volume there";
     }
 
-    private int report(final ExitCode code, final String text, final JsonObject details, final boolean json) {
+    private int report(final ExitCode code, final String text, final ObjectNode details, final boolean json) {
         // Hide the secret: a misplaced connection string is quoted in errors like any other argument.
         final String message =
                 NameText.printable(URL_LOGIN.matcher(withRemedy(text, terminal)).replaceAll("$1***@"));
         final boolean isPrinted = json && details != null && tryPrint(details.put("message", message));
         if (json && !isPrinted) {
-            final String line = new JsonObject()
+            final String line = Json.text(Json.object()
                     .put("error", code.name())
                     .put("exitCode", code.code())
-                    .put("message", message)
-                    .toString();
+                    .put("message", message));
             terminal.err().println(line);
             terminal.err().flush();
         } else {
@@ -117,9 +117,9 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     }
 
     /** Returns false if the output is closed, which must not replace the failure's exit code. */
-    private boolean tryPrint(final JsonObject details) {
+    private boolean tryPrint(final ObjectNode details) {
         try {
-            terminal.print(details.toString());
+            terminal.print(Json.text(details));
             return true;
         } catch (final OutputClosedException closed) {
             return false;

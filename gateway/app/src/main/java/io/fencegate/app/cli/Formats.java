@@ -1,6 +1,6 @@
 package io.fencegate.app.cli;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.assembly.report.TokenText;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.core.access.HolderIdentity;
@@ -11,6 +11,7 @@ import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Formats and parses tokens, clientIds, leases and key fingerprints for the command line.
@@ -30,14 +31,16 @@ public final class Formats {
     }
 
     /** Adds a valid token, its term and its serial to an object, and returns the object. */
-    public static JsonObject putToken(final JsonObject object, final long token) {
-        return object.putExact("token", token).put("term", Token.term(token)).put("serial", Token.serial(token));
+    public static ObjectNode putToken(final ObjectNode object, final long token) {
+        return object.setAll(Json.exact("token", token))
+                .put("term", Token.term(token))
+                .put("serial", Token.serial(token));
     }
 
     /** Returns the JSON form of a granted or renewed lease, including its ticket. */
-    public static JsonObject lease(final String verdict, final Lease lease) {
+    public static ObjectNode lease(final String verdict, final Lease lease) {
         return putToken(
-                        new JsonObject()
+                        Json.object()
                                 .put("verdict", verdict)
                                 .put("resource", lease.resource())
                                 .put("ticket", lease.ticket()),
@@ -143,7 +146,7 @@ public final class Formats {
     }
 
     /** Adds a holder's {@code label} and {@code principal}, each empty if unknown, and returns the object. */
-    public static JsonObject putIdentity(final JsonObject object, final HolderIdentity identity) {
+    public static ObjectNode putIdentity(final ObjectNode object, final HolderIdentity identity) {
         return object.put("label", identity.label())
                 .put("principal", identity.principal().name());
     }

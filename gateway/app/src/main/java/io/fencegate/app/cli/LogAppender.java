@@ -3,11 +3,11 @@ package io.fencegate.app.cli;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
-import io.fencegate.app.output.JsonObject;
 import io.fencegate.app.output.LogFields;
 import io.fencegate.app.output.ServerLog;
 import java.util.function.Supplier;
 import org.slf4j.event.Level;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Passes the libraries' messages to the {@link ServerLog}. Without one, only warnings and errors are shown. */
 public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
@@ -20,7 +20,7 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
         final String message = (event.getFormattedMessage()
                         + (cause == null ? "" : " " + cause.getClassName() + ": " + cause.getMessage()))
                 .replaceAll("\\R\\s*", " ");
-        final Supplier<JsonObject> fields =
+        final Supplier<ObjectNode> fields =
                 () -> LogFields.of(String.valueOf(event.getMessage()), event.getArgumentArray());
         if (level.toInt() < Level.WARN.toInt()) {
             ServerLog.writeLater(level, message, fields);

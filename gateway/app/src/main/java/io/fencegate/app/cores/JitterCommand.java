@@ -4,7 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.Durations;
 import io.fencegate.assembly.config.Configuration;
@@ -26,6 +26,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate jitter}: measures how often and how long a thread on one core is interrupted. */
 @Command(
@@ -82,7 +83,7 @@ public final class JitterCommand implements Callable<Integer> {
                 Durations.read("--duration", duration, DURATION_MIN_MS).toNanos();
         final int cpu = core != null ? core : Pinning.firstCore(configuration);
         final CpuJitter jitter = measure(cpu, durationNs);
-        terminal.print(output.json() ? json(cpu, jitter).toString() : text(cpu, jitter));
+        terminal.print(output.json() ? Json.text(json(cpu, jitter)) : text(cpu, jitter));
         return ExitCode.DONE.code();
     }
 
@@ -107,8 +108,8 @@ public final class JitterCommand implements Callable<Integer> {
         return Optional.of(CpuJitter.measure(SystemNanoClock.INSTANCE, durationNs));
     }
 
-    private static JsonObject json(final int cpu, final CpuJitter jitter) {
-        final JsonObject json = new JsonObject()
+    private static ObjectNode json(final int cpu, final CpuJitter jitter) {
+        final ObjectNode json = Json.object()
                 .put("core", cpu)
                 .put("elapsedNs", jitter.elapsedNs())
                 .put("lostNs", jitter.lostNs())

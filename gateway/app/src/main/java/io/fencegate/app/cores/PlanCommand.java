@@ -3,6 +3,7 @@ package io.fencegate.app.cores;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
@@ -69,7 +70,7 @@ public final class PlanCommand implements Callable<Integer> {
                 && ClusterSettings.isUnset(configuration, Settings.THREADS_MODE);
         final PlanReport report = new PlanReport(
                 Pinning.plan(configuration), configuration, keepsProfile ? options.profileName(terminal) : "pinned");
-        terminal.print(output.json() ? report.json().toString() : report.text());
+        terminal.print(output.json() ? Json.text(report.json()) : report.text());
         return ExitCode.DONE.code();
     }
 }

@@ -1,6 +1,6 @@
 package io.fencegate.app.cores;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.tuning.cpu.CorePlan;
@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A core plan as {@code fencegate plan} prints it.
@@ -17,8 +18,8 @@ import java.util.TreeSet;
  * @param profile the one that the printed settings select
  */
 record PlanReport(CorePlan plan, Configuration configuration, String profile) {
-    JsonObject json() {
-        return new JsonObject()
+    ObjectNode json() {
+        return Json.object()
                 .put("usableCores", CpuList.format(plan.topology().ids()))
                 .put("eventLoopCore", plan.eventLoop().id())
                 .put("eventLoopCores", CpuList.join(plan.eventLoopIds()))
@@ -26,10 +27,10 @@ record PlanReport(CorePlan plan, Configuration configuration, String profile) {
                 .put("isolated", plan.isIsolated())
                 .put("reservedCores", CpuList.format(plan.reserved()))
                 .put("otherCores", CpuList.format(plan.others()))
-                .put("settings", settings())
-                .put("systemd", systemd())
+                .set("settings", Json.strings(settings()))
+                .set("systemd", Json.strings(systemd()))
                 .put("kernelArguments", plan.kernelArguments())
-                .put("warnings", warnings());
+                .set("warnings", Json.strings(warnings()));
     }
 
     String text() {

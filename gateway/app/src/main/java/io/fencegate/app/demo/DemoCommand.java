@@ -3,7 +3,7 @@ package io.fencegate.app.demo;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.config.Configuration;
@@ -104,11 +104,10 @@ public final class DemoCommand implements Callable<Integer> {
         final boolean held = report.allHeld();
         report.blankLine();
         if (output.json()) {
-            terminal.print(new JsonObject()
+            terminal.print(Json.text(Json.object()
                     .put("checks", report.checks())
-                    .put("broken", report.broken())
-                    .put("held", held)
-                    .toString());
+                    .set("broken", Json.strings(report.broken()))
+                    .put("held", held)));
         } else if (!held) {
             terminal.print("BROKEN: " + String.join("; ", report.broken()));
         } else if (unfenced) {

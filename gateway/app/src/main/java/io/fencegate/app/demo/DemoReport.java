@@ -1,6 +1,6 @@
 package io.fencegate.app.demo;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,11 +36,8 @@ final class DemoReport {
         final long atMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         terminal.print(
                 json
-                        ? new JsonObject()
-                                .put("atMs", atMs)
-                                .put("who", who)
-                                .put("what", what)
-                                .toString()
+                        ? Json.text(
+                                Json.object().put("atMs", atMs).put("who", who).put("what", what))
                         : String.format("[%6.2f s]  %-9s  %s", atMs / 1000.0, who, what));
     }
 
@@ -52,17 +49,14 @@ final class DemoReport {
         }
         terminal.print(
                 json
-                        ? new JsonObject()
-                                .put("property", property)
-                                .put("held", held)
-                                .toString()
+                        ? Json.text(Json.object().put("property", property).put("held", held))
                         : "  " + (held ? "held    " : "BROKEN  ") + property);
     }
 
     /** Prints lines verbatim. */
     void show(final List<String> lines) {
         for (final String line : lines) {
-            terminal.print(json ? new JsonObject().put("line", line).toString() : "    | " + line);
+            terminal.print(json ? Json.text(Json.object().put("line", line)) : "    | " + line);
         }
     }
 

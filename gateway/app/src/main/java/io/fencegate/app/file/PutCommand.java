@@ -5,7 +5,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.exec.UserCommand;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.file.FencedFile;
 import io.fencegate.client.file.FencedFileStore;
@@ -140,7 +140,7 @@ public final class PutCommand extends StoreCommand {
                 ExitCode.REFUSED,
                 "COMMAND_FAILED: CMD exited with " + commandExitCode + ", so nothing was published: resource="
                         + resource,
-                new JsonObject()
+                Json.object()
                         .put("verdict", "COMMAND_FAILED")
                         .put("resource", resource)
                         .put("exitCode", commandExitCode));
@@ -151,12 +151,11 @@ public final class PutCommand extends StoreCommand {
         terminal()
                 .print(
                         output.json()
-                                ? new JsonObject()
+                                ? Json.text(Json.object()
                                         .put("verdict", "PUBLISHED")
                                         .put("resource", resource)
-                                        .putExact("token", token)
-                                        .put("sequence", sequence)
-                                        .toString()
+                                        .setAll(Json.exact("token", token))
+                                        .put("sequence", sequence))
                                 : "PUBLISHED resource=" + NameText.printable(resource) + " token=" + token
                                         + " sequence=" + sequence);
     }

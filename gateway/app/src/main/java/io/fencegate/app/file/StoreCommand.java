@@ -2,7 +2,7 @@ package io.fencegate.app.file;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.NameArgument;
 import io.fencegate.assembly.report.FailureText;
@@ -54,11 +54,11 @@ abstract class StoreCommand implements Callable<Integer> {
                     ExitCode.REFUSED,
                     "STALE_TOKEN: token " + stale.token() + " of resource=" + name + " is fenced by token "
                             + stale.fenceToken() + ", so nothing was changed; acquire the lock again",
-                    new JsonObject()
+                    Json.object()
                             .put("verdict", "STALE_TOKEN")
                             .put("resource", name)
-                            .putExact("token", stale.token())
-                            .putExact("fenceToken", stale.fenceToken()));
+                            .setAll(Json.exact("token", stale.token()))
+                            .setAll(Json.exact("fenceToken", stale.fenceToken())));
         } catch (final IOException failure) {
             throw new CommandException(
                     ExitCode.USAGE,

@@ -1,7 +1,7 @@
 package io.fencegate.app.file;
 
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.file.FencedFileStore;
 import io.fencegate.client.file.FileVersionInfo;
@@ -10,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate file versions}: lists the kept versions of a fenced file. */
 @Command(
@@ -44,15 +45,15 @@ public final class VersionsCommand extends StoreCommand {
             final String name = version.token() + "-" + version.sequence();
             final String modified =
                     version.modified().truncatedTo(ChronoUnit.SECONDS).toString();
-            final JsonObject json = new JsonObject()
+            final ObjectNode json = Json.object()
                     .put("resource", resource)
                     .put("version", name)
-                    .putExact("token", version.token())
+                    .setAll(Json.exact("token", version.token()))
                     .put("sequence", version.sequence())
                     .put("bytes", version.length())
                     .put("modified", modified);
             final String text = "version=" + name + " bytes=" + version.length() + " modified=" + modified;
-            terminal().print(output.json() ? json.toString() : text);
+            terminal().print(output.json() ? Json.text(json) : text);
         }
     }
 }

@@ -3,7 +3,7 @@ package io.fencegate.app.journal;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.report.FailureText;
@@ -63,11 +63,10 @@ public final class CheckpointCommand implements Callable<Integer> {
     private void print(final Checkpoint checkpoint) {
         terminal.print(
                 output.json()
-                        ? new JsonObject()
+                        ? Json.text(Json.object()
                                 .put("checkpoint", checkpoint.position())
                                 .put("generation", checkpoint.generation())
-                                .put("resources", checkpoint.resources())
-                                .toString()
+                                .put("resources", checkpoint.resources()))
                         : "checkpoint=" + checkpoint.position() + " generation=" + checkpoint.generation()
                                 + " resources=" + checkpoint.resources());
     }

@@ -3,7 +3,7 @@ package io.fencegate.app.journal;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.report.FailureText;
@@ -67,12 +67,11 @@ public final class DigestCommand implements Callable<Integer> {
             final JournalHash hash = hash(journal);
             terminal.print(
                     output.json()
-                            ? new JsonObject()
+                            ? Json.text(Json.object()
                                     .put("positionFirst", hash.positionFirst())
                                     .put("positionLast", hash.positionLast())
                                     .put("sha256", hash.sha256())
-                                    .put("journal", journal.toString())
-                                    .toString()
+                                    .put("journal", journal.toString()))
                             : "positionFirst=" + hash.positionFirst() + " positionLast=" + hash.positionLast()
                                     + " sha256=" + hash.sha256() + " journal=" + journal);
         }

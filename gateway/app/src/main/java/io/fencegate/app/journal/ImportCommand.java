@@ -6,7 +6,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.lifecycle.TerminalListener;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
@@ -183,11 +183,10 @@ public final class ImportCommand implements Callable<Integer> {
     private void print(final JournalReport report, final Path journal) {
         terminal.print(
                 output.json()
-                        ? new JsonObject()
+                        ? Json.text(Json.object()
                                 .put("positionLast", report.positionLast())
                                 .put("resources", report.resources())
-                                .put("journal", journal.toString())
-                                .toString()
+                                .put("journal", journal.toString()))
                         : "positionLast=" + report.positionLast() + " resources=" + report.resources() + " journal="
                                 + journal);
     }

@@ -4,7 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.report.FailureText;
 import io.fencegate.codecs.text.NameText;
@@ -103,19 +103,17 @@ public final class RepairCommand implements Callable<Integer> {
         final JournalRepair.Finding finding = repair.look();
         final JournalCorruptException damage = finding.damage();
         if (damage == null) {
-            terminal.print(
-                    output.json() ? new JsonObject().put("state", "INTACT").toString() : "no damage found");
+            terminal.print(output.json() ? Json.text(Json.object().put("state", "INTACT")) : "no damage found");
             return ExitCode.DONE;
         }
         final String state = stateOf(finding);
         terminal.print(
                 output.json()
-                        ? new JsonObject()
+                        ? Json.text(Json.object()
                                 .put("state", state)
                                 .put("file", damage.file())
                                 .put("position", damage.position())
-                                .put("reason", damage.reason())
-                                .toString()
+                                .put("reason", damage.reason()))
                         : "damaged: file=" + damage.file() + " position=" + damage.position() + " reason: "
                                 + damage.reason());
         if (finding.loss() != null) {
@@ -161,13 +159,12 @@ public final class RepairCommand implements Callable<Integer> {
 
     private void printLoss(final JournalLoss loss, final String prefix) {
         if (output.json()) {
-            terminal.print(new JsonObject()
+            terminal.print(Json.text(Json.object()
                     .put("positionFirst", loss.positionFirst())
                     .put("positionLast", loss.positionLast())
                     .put("records", loss.records())
                     .put("unreadable", loss.unreadable())
-                    .putExact("floor", loss.floor())
-                    .toString());
+                    .setAll(Json.exact("floor", loss.floor()))));
         } else {
             terminal.print(prefix + ": positionFirst=" + loss.positionFirst() + " positionLast=" + loss.positionLast()
                     + " records=" + loss.records() + " unreadable=" + loss.unreadable());
@@ -175,14 +172,13 @@ public final class RepairCommand implements Callable<Integer> {
         for (final JournalLoss.OfResource resource : loss.resources()) {
             terminal.print(
                     output.json()
-                            ? Formats.putToken(
-                                            new JsonObject()
+                            ? Json.text(Formats.putToken(
+                                            Json.object()
                                                     .put("resource", resource.resource())
                                                     .put("writes", resource.writes()),
                                             resource.token())
                                     .put("sequence", resource.sequence())
-                                    .put("emptied", resource.isEmptied())
-                                    .toString()
+                                    .put("emptied", resource.isEmptied()))
                             : prefix + ": resource=" + NameText.printable(resource.resource()) + " writes="
                                     + resource.writes() + " token="
                                     + Formats.token(resource.token()) + " sequence=" + resource.sequence()

@@ -3,7 +3,7 @@ package io.fencegate.app.journal;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Readers;
 import io.fencegate.assembly.config.SettingReader;
@@ -108,12 +108,11 @@ public final class RetainCommand implements Callable<Integer> {
             final JournalRetention.Removed removed = remove(journal);
             terminal.print(
                     output.json()
-                            ? new JsonObject()
+                            ? Json.text(Json.object()
                                     .put("positionFirst", removed.positionFirst())
                                     .put("segments", removed.segments())
                                     .put("bytes", removed.bytes())
-                                    .put("dryRun", isDryRun)
-                                    .toString()
+                                    .put("dryRun", isDryRun))
                             : "positionFirst=" + removed.positionFirst() + " segments=" + removed.segments() + " bytes="
                                     + removed.bytes() + (isDryRun ? " dryRun=true" : ""));
             if (isDryRun && removed.positionFirst() > 1) {

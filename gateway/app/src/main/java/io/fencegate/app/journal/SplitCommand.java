@@ -6,7 +6,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.lifecycle.TerminalListener;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
@@ -168,10 +168,9 @@ public final class SplitCommand implements Callable<Integer> {
             final String own = PartitionDirectories.of(directory, child.index()).toString();
             terminal.print(
                     output.json()
-                            ? new JsonObject()
+                            ? Json.text(Json.object()
                                     .put("partition", child.toString())
-                                    .put("dir", own)
-                                    .toString()
+                                    .put("dir", own))
                             : "partition=" + child + " dir=" + own);
         }
         terminal.printNotice((isNew ? "split; the old journals are retired" : "already split; nothing was changed")

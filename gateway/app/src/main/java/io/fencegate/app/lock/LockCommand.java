@@ -5,7 +5,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.cli.NativeDirectory;
 import io.fencegate.app.exec.UserCommand;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.Durations;
 import io.fencegate.assembly.config.EnvironmentSettings;
@@ -28,6 +28,7 @@ import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate lock}: runs a program while holding a lease. */
 @Command(
@@ -245,7 +246,7 @@ public final class LockCommand extends LeasingCommand {
                 "CMD was not started, because the sequencer took too long to confirm the lease: resource=" + name()
                         + " ttlMs=" + timeToLive().toMillis() + " roundTripMs="
                         + TimeUnit.NANOSECONDS.toMillis(roundTripNs) + "; use a --ttl that is longer than a round trip",
-                new JsonObject().put("verdict", "UNCONFIRMED").put("resource", name()));
+                Json.object().put("verdict", "UNCONFIRMED").put("resource", name()));
     }
 
     private int run(
@@ -352,10 +353,10 @@ public final class LockCommand extends LeasingCommand {
                 ? "nobody holds it now"
                 : "token " + Formats.token(loss.currentToken()) + " of clientId="
                         + Formats.clientId(loss.currentHolder()) + " holds it now";
-        final JsonObject details = new JsonObject().put("verdict", "LEASE_LOST").put("resource", name());
+        final ObjectNode details = Json.object().put("verdict", "LEASE_LOST").put("resource", name());
         Formats.putToken(details, loss.token()).put("end", loss.end().name());
         if (loss.currentToken() != 0) {
-            details.putExact("currentToken", loss.currentToken())
+            details.setAll(Json.exact("currentToken", loss.currentToken()))
                     .put("currentClientId", Formats.clientId(loss.currentHolder()));
         }
         return new CommandException(
@@ -370,6 +371,6 @@ public final class LockCommand extends LeasingCommand {
                 ExitCode.NOT_REACHABLE,
                 "CMD was stopped, because the lease could not be renewed in time: resource=" + name() + " ttl=" + ttl()
                         + "; check that the sequencer is reachable, and still accepts the login",
-                new JsonObject().put("verdict", "UNCONFIRMED").put("resource", name()));
+                Json.object().put("verdict", "UNCONFIRMED").put("resource", name()));
     }
 }

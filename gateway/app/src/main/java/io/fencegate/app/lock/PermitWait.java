@@ -2,7 +2,7 @@ package io.fencegate.app.lock;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.PermitsMismatchException;
 import io.fencegate.client.error.WaitCancelledException;
@@ -12,6 +12,7 @@ import io.fencegate.client.semaphore.SemaphoreNames;
 import io.fencegate.client.semaphore.SlotSemaphore;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.time.Duration;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Acquires the slot of {@code fencegate lock --permits}. Runs on the main thread. */
 final class PermitWait {
@@ -65,7 +66,7 @@ final class PermitWait {
         return slot;
     }
 
-    private JsonObject details(final String verdict) {
-        return new JsonObject().put("verdict", verdict).put("resource", names.name());
+    private ObjectNode details(final String verdict) {
+        return Json.object().put("verdict", verdict).put("resource", names.name());
     }
 }

@@ -2,7 +2,7 @@ package io.fencegate.app.lock;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.ClientCommand;
 import io.fencegate.app.request.Durations;
@@ -98,7 +98,7 @@ public final class PermitsCommand extends ClientCommand {
 
     private void print(final StoredPermits stored) {
         print(
-                new JsonObject()
+                Json.object()
                         .put("semaphore", name)
                         .put("permits", stored.permits())
                         .put("slots", stored.slots()),

@@ -2,16 +2,17 @@ package io.fencegate.app.output;
 
 import io.fencegate.assembly.registry.EntryText;
 import io.fencegate.core.registry.JournalEntry;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The JSON form of an entry of the sequencer's registry of journals. */
 public final class JournalJson {
     private JournalJson() {}
 
-    public static JsonObject of(final JournalEntry entry) {
-        return new JsonObject()
+    public static ObjectNode of(final JournalEntry entry) {
+        return Json.object()
                 .put("partition", entry.partition().toString())
                 .put("journalId", EntryText.idOf(entry.journalId()))
-                .putExact("floor", entry.floor())
+                .setAll(Json.exact("floor", entry.floor()))
                 .put("replicated", entry.isReplicated())
                 .put("location", entry.location());
     }

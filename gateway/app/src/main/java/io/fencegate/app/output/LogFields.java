@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Gives the {@code name=value} pairs of a log message as JSON fields. Names come only from the program's templates,
@@ -49,7 +50,7 @@ public final class LogFields {
      * @param template an SLF4J template, or the finished message if there are no arguments
      * @param arguments of the template; may be null
      */
-    public static JsonObject of(final String template, final Object[] arguments) {
+    public static ObjectNode of(final String template, final Object[] arguments) {
         if (arguments == null || arguments.length == 0) {
             return ofText(template);
         }
@@ -60,18 +61,18 @@ public final class LogFields {
     }
 
     /** Returns the fields of an event. One without any may relay a finished message of a server. */
-    static JsonObject of(final Event event) {
+    static ObjectNode of(final Event event) {
         return event.fields().isEmpty() ? ofText(event.message()) : typed(event.fields());
     }
 
-    private static JsonObject typed(final Map<String, String> values) {
-        final JsonObject fields = new JsonObject();
+    private static ObjectNode typed(final Map<String, String> values) {
+        final ObjectNode fields = Json.object();
         values.forEach((name, value) -> put(fields, name, value));
         return fields;
     }
 
-    private static JsonObject ofText(final String message) {
-        final JsonObject fields = new JsonObject();
+    private static ObjectNode ofText(final String message) {
+        final ObjectNode fields = Json.object();
         for (final Pattern event : EVENTS) {
             final Matcher values = event.matcher(message);
             if (values.matches()) {
@@ -87,10 +88,10 @@ public final class LogFields {
         return fields;
     }
 
-    private static void put(final JsonObject fields, final String name, final String value) {
+    private static void put(final ObjectNode fields, final String name, final String value) {
         try {
             if (TOKENS.contains(name)) {
-                fields.putExact(name, Long.parseLong(value));
+                fields.setAll(Json.exact(name, Long.parseLong(value)));
             } else if (NUMBERS.contains(name)) {
                 fields.put(name, Long.parseLong(value));
             } else if (BOOLEANS.contains(name)) {

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.event.Level;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The log of a server process: one line on standard error for each event, with time and level. While no log is open, as
@@ -63,7 +64,7 @@ public final class ServerLog implements AutoCloseable {
     }
 
     private static void write(
-            final PrintStream err, final Level level, final String message, final Supplier<JsonObject> fields) {
+            final PrintStream err, final Level level, final String message, final Supplier<ObjectNode> fields) {
         final ServerLog log = current;
         if (log != null && log.err == err) {
             log.print(log.line(level, message, fields));
@@ -79,7 +80,7 @@ public final class ServerLog implements AutoCloseable {
     }
 
     /** Like {@link #write(Level, String)}, with the fields for a log in JSON. */
-    public static void write(final Level level, final String message, final Supplier<JsonObject> fields) {
+    public static void write(final Level level, final String message, final Supplier<ObjectNode> fields) {
         final ServerLog log = current;
         write(log == null ? System.err : log.err, level, message, fields);
     }
@@ -108,7 +109,7 @@ public final class ServerLog implements AutoCloseable {
     }
 
     /** Like {@link #writeLater(Level, String)}, with the fields for a log in JSON. */
-    public static void writeLater(final Level level, final String message, final Supplier<JsonObject> fields) {
+    public static void writeLater(final Level level, final String message, final Supplier<ObjectNode> fields) {
         final ServerLog log = current;
         if (log != null) {
             final String line = log.line(level, message, fields);
@@ -146,20 +147,19 @@ public final class ServerLog implements AutoCloseable {
         return event.level() == Event.Level.WARNING ? Level.WARN : Level.INFO;
     }
 
-    private static Supplier<JsonObject> fieldsOf(final String message) {
+    private static Supplier<ObjectNode> fieldsOf(final String message) {
         return () -> LogFields.of(String.valueOf(message), null);
     }
 
-    private String line(final Level level, final String text, final Supplier<JsonObject> fields) {
+    private String line(final Level level, final String text, final Supplier<ObjectNode> fields) {
         final String message = NameText.printable(text);
         final String time = TIME.format(Instant.now());
         if (format == LogFormat.JSON) {
-            final String json = new JsonObject()
+            final String json = Json.text(Json.object()
                     .put("time", time)
                     .put("level", level.name())
                     .put("message", message)
-                    .put("fields", fields.get())
-                    .toString();
+                    .set("fields", fields.get()));
             return CONTROL.matcher(json).replaceAll(ServerLog::jsonEscape);
         }
         return time + ' ' + level + ' ' + PREFIX + CONTROL.matcher(message).replaceAll("?");

@@ -2,7 +2,7 @@ package io.fencegate.app.request;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.lease.AccessRules;
@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate sequencer access}: lists or changes the access rules. */
 @Command(
@@ -108,13 +109,13 @@ public final class AccessCommand extends ClientCommand {
         }
     }
 
-    private static JsonObject json(final AccessRule known) {
+    private static ObjectNode json(final AccessRule known) {
         final List<String> labels =
                 Right.of(known.rights()).stream().map(Right::label).toList();
-        return new JsonObject()
+        return Json.object()
                 .put("principal", known.principal())
                 .put("prefix", known.prefix())
-                .put("rights", labels);
+                .set("rights", Json.strings(labels));
     }
 
     private static String labels(final int rights) {

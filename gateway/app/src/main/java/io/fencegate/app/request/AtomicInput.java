@@ -2,7 +2,6 @@ package io.fencegate.app.request;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.output.JsonObject;
 import io.fencegate.codecs.WireLimits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,16 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Collects the records of {@code write --atomic}, and refuses the input as soon as it exceeds a batch's limits. */
 final class AtomicInput {
     private final List<byte[]> records = new ArrayList<>();
-    private final JsonObject refusal;
+    private final ObjectNode refusal;
     private final String resource;
     private int length;
 
     /** {@code refusal} has the JSON fields of a refusal, to which the exceeded limit is added. */
-    AtomicInput(final String resource, final JsonObject refusal) {
+    AtomicInput(final String resource, final ObjectNode refusal) {
         this.resource = resource;
         this.refusal = refusal;
     }

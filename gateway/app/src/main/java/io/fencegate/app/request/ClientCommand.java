@@ -5,7 +5,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.ClientSettings;
@@ -43,6 +43,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The base of commands that act as a client: it connects, runs the command, and turns client exceptions into messages
@@ -197,10 +198,10 @@ public abstract class ClientCommand implements Callable<Integer> {
      *
      * @param text null to print nothing without {@code --json}
      */
-    protected final void print(final JsonObject json, final String text) {
+    protected final void print(final ObjectNode json, final String text) {
         progress.close();
         if (output.json()) {
-            terminal.print(json.toString());
+            terminal.print(Json.text(json));
         } else if (text != null) {
             terminal.print(NameText.printable(text));
         }

@@ -3,7 +3,7 @@ package io.fencegate.app.request;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.client.error.AcknowledgedWritesLostException;
 import io.fencegate.client.error.DeniedException;
 import io.fencegate.client.error.FencegateException;
@@ -31,6 +31,7 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Verdict;
 import java.nio.file.Path;
 import java.util.Arrays;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts the client library's exceptions into a message, an exit code and JSON details.
@@ -97,7 +98,7 @@ public final class ClientErrors {
         return new CommandException(
                 ExitCode.NOT_REACHABLE,
                 problem + ": " + detailsOf(noResponse) + "; fencegate read shows the last accepted record",
-                new JsonObject()
+                Json.object()
                         .put("inDoubt", true)
                         .put("sequence", noResponse.sequence())
                         .put("sequenceLast", noResponse.sequenceLast()));
@@ -146,11 +147,11 @@ public final class ClientErrors {
                 "WRONG_ISSUER: the gateway enforces the tokens of another issuer: " + detailsOf(wrongIssuer)
                         + "; check its tokens.issuer and this command's --issuer, or see Change the issuer in docs/develop/external-tokens.md",
                 Formats.putToken(
-                                new JsonObject()
+                                Json.object()
                                         .put("verdict", wrongIssuer.verdict().name())
                                         .put("resource", wrongIssuer.resource()),
                                 wrongIssuer.token())
-                        .putExact("tokenHighest", wrongIssuer.tokenHighest()));
+                        .setAll(Json.exact("tokenHighest", wrongIssuer.tokenHighest())));
     }
 
     private static CommandException staleToken(final StaleTokenException stale) {
@@ -167,11 +168,11 @@ public final class ClientErrors {
                         + ", so the request was refused; "
                         + (isUnproven(stale) ? unprovenAdvice(stale) : "acquire a new lease to write"),
                 Formats.putToken(
-                                new JsonObject()
+                                Json.object()
                                         .put("verdict", Verdict.STALE_TOKEN.name())
                                         .put("resource", stale.resource()),
                                 stale.ourToken())
-                        .putExact("fenceToken", stale.fenceToken())
+                        .setAll(Json.exact("fenceToken", stale.fenceToken()))
                         .put("fenceClientId", Formats.clientId(stale.fenceClientId())));
     }
 
@@ -219,9 +220,9 @@ public final class ClientErrors {
                         .put("nextOffset", mismatch.nextOffset()));
     }
 
-    private static JsonObject fieldsOf(final RefusedException refused) {
-        final JsonObject details =
-                new JsonObject().put("verdict", refused.verdict().name()).put("resource", refused.resource());
+    private static ObjectNode fieldsOf(final RefusedException refused) {
+        final ObjectNode details =
+                Json.object().put("verdict", refused.verdict().name()).put("resource", refused.resource());
         if (refused.token() != 0) {
             Formats.putToken(details, refused.token());
         }
@@ -242,7 +243,7 @@ public final class ClientErrors {
                             "read the resource, and if the write still applies, repeat it with --if-next "
                                     + mismatch.nextOffset());
         }
-        final JsonObject details = fieldsOf(refused);
+        final ObjectNode details = fieldsOf(refused);
         if (refused instanceof HistoryTrimmedException trimmed) {
             return new CommandException(
                     ExitCode.REFUSED,
@@ -309,7 +310,7 @@ public final class ClientErrors {
                         + " (sequencer.grant.delay): resource=" + refused.resource() + " remainingMs=" + remainingMs
                         + "; try again after that time. An operator who knows that those leases end sooner can run:"
                         + " fencegate sequencer grant-delay TIME",
-                new JsonObject()
+                Json.object()
                         .put("verdict", refused.verdict().name())
                         .put("resource", refused.resource())
                         .put("remainingMs", remainingMs));
@@ -319,8 +320,8 @@ public final class ClientErrors {
         if (refused instanceof DeniedException denied && denied.currentToken() == 0) {
             return withheld(denied, denied.remainingMs());
         }
-        final JsonObject details =
-                new JsonObject().put("verdict", refused.verdict().name()).put("resource", refused.resource());
+        final ObjectNode details =
+                Json.object().put("verdict", refused.verdict().name()).put("resource", refused.resource());
         String meaning = explain(refused.verdict());
         String more = "";
         if (refused instanceof LeaseLostException lost) {
@@ -339,7 +340,7 @@ public final class ClientErrors {
             putHolder(details, timedOut.holder(), timedOut.identity());
         }
         if (refused.currentToken() != 0) {
-            details.putExact("currentToken", refused.currentToken());
+            details.setAll(Json.exact("currentToken", refused.currentToken()));
         }
         return new CommandException(ExitCode.REFUSED, meaning + ": " + refused.details() + more, details);
     }
@@ -351,8 +352,8 @@ public final class ClientErrors {
             case SESSION_LIMIT ->
                 "the sequencer has reached its session limit; retry later, or raise sequencer.sessions.max";
         };
-        final JsonObject details =
-                new JsonObject().put("verdict", refused.refusal().name());
+        final ObjectNode details =
+                Json.object().put("verdict", refused.refusal().name());
         if (!refused.name().isEmpty()) {
             details.put("name", refused.name());
         }
@@ -360,7 +361,7 @@ public final class ClientErrors {
                 ExitCode.REFUSED, refused.refusal() + ": " + meaning + ": " + detailsOf(refused), details);
     }
 
-    private static void putHolder(final JsonObject details, final long holder, final HolderIdentity identity) {
+    private static void putHolder(final ObjectNode details, final long holder, final HolderIdentity identity) {
         if (holder != 0) {
             Formats.putIdentity(details.put("currentClientId", Formats.clientId(holder)), identity);
         }
@@ -418,14 +419,14 @@ public final class ClientErrors {
                         + detailsOf(doubt) + "; check whether " + (isTrim ? "it was" : "they were")
                         + " accepted with: fencegate audit",
                 Formats.putToken(
-                                new JsonObject()
+                                Json.object()
                                         .put("inDoubt", true)
                                         .put("resource", doubt.resource())
                                         .put("verdict", doubt.verdict().name()),
                                 doubt.token())
                         .put("sequenceFirst", doubt.sequenceFirst())
                         .put("sequenceLast", doubt.sequenceLast())
-                        .putExact("fenceToken", doubt.fenceToken()));
+                        .setAll(Json.exact("fenceToken", doubt.fenceToken())));
     }
 
     private static CommandException violation(
@@ -433,6 +434,6 @@ public final class ClientErrors {
         return new CommandException(
                 ExitCode.VIOLATION,
                 message + ": " + detailsOf(failure) + "; " + advice,
-                new JsonObject().put("violation", kind));
+                Json.object().put("violation", kind));
     }
 }

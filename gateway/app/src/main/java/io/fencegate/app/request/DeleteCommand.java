@@ -1,7 +1,7 @@
 package io.fencegate.app.request;
 
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.Receipt;
@@ -39,7 +39,7 @@ public final class DeleteCommand extends HolderCommand {
         final Receipt receipt = writer.delete();
         print(
                 Formats.putToken(
-                                new JsonObject().put("verdict", "DELETED").put("resource", name),
+                                Json.object().put("verdict", "DELETED").put("resource", name),
                                 writer.grant().token())
                         .put("sequence", receipt.sequence())
                         .put("generation", receipt.generation())

@@ -2,7 +2,7 @@ package io.fencegate.app.request;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.LeaseRefusedException;
@@ -50,7 +50,7 @@ public final class GrantDelayCommand extends ClientCommand {
             throw new CommandException(
                     ExitCode.REFUSED, "the sequencer already grants leases, and a delay does not start again");
         }
-        print(new JsonObject().put("remainingMs", remainingMs), "GRANT_DELAY remainingMs=" + remainingMs);
+        print(Json.object().put("remainingMs", remainingMs), "GRANT_DELAY remainingMs=" + remainingMs);
         return ExitCode.DONE.code();
     }
 

@@ -2,7 +2,7 @@ package io.fencegate.app.request;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
@@ -91,7 +91,7 @@ abstract class HolderCommand extends ClientCommand {
                     ExitCode.REFUSED,
                     "DENIED: another client holds the lease: " + held.details()
                             + "; try again later, or first run: fencegate revoke NAME",
-                    new JsonObject()
+                    Json.object()
                             .put("verdict", "DENIED")
                             .put("resource", name)
                             .put("remainingMs", held.remainingMs()));

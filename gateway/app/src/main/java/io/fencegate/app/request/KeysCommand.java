@@ -3,7 +3,7 @@ package io.fencegate.app.request;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.Configuration;
@@ -99,7 +99,7 @@ public final class KeysCommand extends ClientCommand {
             throw new CommandException(
                     ExitCode.REFUSED,
                     explain(refused.verdict()) + ": fingerprint=" + Formats.fingerprint(fingerprint),
-                    new JsonObject()
+                    Json.object()
                             .put("verdict", refused.verdict().name())
                             .put("fingerprint", Formats.fingerprint(fingerprint)));
         }
@@ -137,7 +137,7 @@ public final class KeysCommand extends ClientCommand {
                     "KEY_RETIRED: the sequencer would seal grants with a key that the key file marks as retired:"
                             + " fingerprint=" + Formats.fingerprint(sealing)
                             + "; to switch to another key, add a new one with: fencegate keygen --append",
-                    new JsonObject().put("verdict", "KEY_RETIRED").put("fingerprint", Formats.fingerprint(sealing)));
+                    Json.object().put("verdict", "KEY_RETIRED").put("fingerprint", Formats.fingerprint(sealing)));
         }
     }
 
@@ -155,7 +155,7 @@ public final class KeysCommand extends ClientCommand {
         return new CommandException(
                 ExitCode.REFUSED,
                 verdict + ": " + unsafe.details() + "; " + advice,
-                new JsonObject().put("verdict", verdict).put("fingerprint", Formats.fingerprint(fingerprint)));
+                Json.object().put("verdict", verdict).put("fingerprint", Formats.fingerprint(fingerprint)));
     }
 
     private static SealKey find(final List<SealKey> keys, final long wanted) {
@@ -172,9 +172,9 @@ public final class KeysCommand extends ClientCommand {
         final List<String> fingerprints =
                 live.fingerprints().stream().map(Formats::fingerprint).toList();
         print(
-                new JsonObject()
+                Json.object()
                         .put("revision", live.revision())
-                        .put("keys", fingerprints)
+                        .set("keys", Json.strings(fingerprints))
                         .put("retirementPosition", live.retirementPosition()),
                 "revision=" + live.revision() + " keys="
                         + (fingerprints.isEmpty() ? "none" : String.join(",", fingerprints)) + " retirementPosition="

@@ -2,7 +2,7 @@ package io.fencegate.app.request;
 
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.HolderText;
@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate leases}: lists the current leases, their holders and their waiters. */
 @Command(
@@ -79,14 +80,14 @@ public final class LeasesCommand extends ClientCommand {
     /** An older sequencer has neither an age nor a queue to print. */
     private void print(final LeaseInfo lease, final Optional<List<WaiterInfo>> queue) {
         final int waiters = queue.map(List::size).orElse(lease.waiters());
-        final JsonObject json = Formats.putToken(new JsonObject().put("resource", lease.name()), lease.token())
+        final ObjectNode json = Formats.putToken(Json.object().put("resource", lease.name()), lease.token())
                 .put("clientId", Formats.clientId(lease.clientId()))
                 .put("remainingMs", lease.remainingMs())
                 .put("waiters", waiters);
         Formats.putIdentity(json, lease.identity());
         lease.ageMs().ifPresent(ageMs -> json.put("ageMs", ageMs));
-        queue.ifPresent(known -> json.putObjects(
-                "queue", known.stream().map(LeasesCommand::jsonOf).toList()));
+        queue.ifPresent(known -> json.putArray("queue")
+                .addAll(known.stream().map(LeasesCommand::jsonOf).toList()));
         print(
                 json,
                 String.format(
@@ -121,8 +122,8 @@ public final class LeasesCommand extends ClientCommand {
         }
     }
 
-    private static JsonObject jsonOf(final WaiterInfo waiter) {
-        final JsonObject json = new JsonObject()
+    private static ObjectNode jsonOf(final WaiterInfo waiter) {
+        final ObjectNode json = Json.object()
                 .put("clientId", Formats.clientId(waiter.clientId()))
                 .put("waitedMs", waiter.waitedMs())
                 .put("connected", waiter.isConnected());

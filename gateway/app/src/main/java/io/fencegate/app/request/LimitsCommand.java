@@ -2,7 +2,7 @@ package io.fencegate.app.request;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.session.lease.SequencerLimits;
@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate sequencer limits}: shows or changes the limits of the lease table. */
 @Command(
@@ -84,7 +85,7 @@ public final class LimitsCommand extends ClientCommand {
     }
 
     private void printLimits(final SequencerLimits limits) {
-        final JsonObject json = new JsonObject().put("revision", limits.revision());
+        final ObjectNode json = Json.object().put("revision", limits.revision());
         final StringBuilder text = new StringBuilder("revision=").append(limits.revision());
         limits.values().forEach((limit, value) -> {
             json.put(limit.label(), value);

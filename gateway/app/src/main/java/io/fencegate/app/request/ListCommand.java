@@ -3,7 +3,7 @@ package io.fencegate.app.request;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.log.ResourceInfo;
@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate list}: lists the resources that have records or are marked as kept. */
 @Command(
@@ -88,13 +89,13 @@ public final class ListCommand extends ClientCommand {
 
     private void print(final ResourceInfo resource) {
         final Instant lastWrite = Instant.ofEpochSecond(0, resource.lastWriteNs());
-        final JsonObject json = new JsonObject()
+        final ObjectNode json = Json.object()
                 .put("resource", resource.name())
                 .put("firstOffset", resource.firstOffset())
                 .put("nextOffset", resource.nextOffset())
                 .put("bytes", resource.bytes())
                 .put("kept", resource.isKept())
-                .putExact("fenceToken", resource.fenceToken());
+                .setAll(Json.exact("fenceToken", resource.fenceToken()));
         final boolean isTimeKnown = resource.lastWriteNs() != 0;
         final String noTime = resource.nextOffset() == 0 ? "none" : "unknown";
         print(

@@ -2,7 +2,7 @@ package io.fencegate.app.request;
 
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.lease.Floor;
@@ -50,8 +50,7 @@ public final class RaiseFloorCommand extends ClientCommand {
         final Floor floor = client.healer().raiseFloor(token);
         final String verdict = floor.isRaised() ? "FLOOR_RAISED" : "FLOOR_KEPT";
         print(
-                Formats.putToken(new JsonObject().put("verdict", verdict), token)
-                        .put("termOffset", floor.termOffset()),
+                Formats.putToken(Json.object().put("verdict", verdict), token).put("termOffset", floor.termOffset()),
                 verdict + " above token=" + Formats.token(token) + " termOffset=" + floor.termOffset());
         return ExitCode.DONE.code();
     }

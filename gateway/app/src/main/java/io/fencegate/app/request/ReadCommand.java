@@ -4,7 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.lifecycle.ShutdownSignal;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.OutputClosedException;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
@@ -264,7 +264,7 @@ public final class ReadCommand extends ClientCommand {
                 throw new CommandException(
                         ExitCode.REFUSED,
                         "TRIMMED: " + missingHistory(),
-                        new JsonObject().put("verdict", "TRIMMED").put("resource", name));
+                        Json.object().put("verdict", "TRIMMED").put("resource", name));
             }
             if (from == null && !hasPrinted) {
                 throw new RefusedException(Verdict.NO_RECORD, name, 0, "");

@@ -1,7 +1,7 @@
 package io.fencegate.app.request;
 
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.client.Receipt;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Grant;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.agrona.ExpandableArrayBuffer;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Formats the receipts of {@code write}, and holds them until {@link #flush()}, so that a slow reader of the output
@@ -79,9 +80,8 @@ final class ReceiptPrinter implements Consumer<Receipt> {
         if (!isJson) {
             return verdict + " resource=" + NameText.printable(grant.resource()) + " token=" + Formats.token(grant);
         }
-        final JsonObject fields =
-                new JsonObject().put("verdict", verdict.name()).put("resource", grant.resource());
-        final String object = Formats.putToken(fields, grant.token()).toString();
+        final ObjectNode fields = Json.object().put("verdict", verdict.name()).put("resource", grant.resource());
+        final String object = Json.text(Formats.putToken(fields, grant.token()));
         return object.substring(0, object.lastIndexOf('}'));
     }
 

@@ -1,7 +1,7 @@
 package io.fencegate.app.request;
 
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.LastRecord;
@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
 import org.agrona.DirectBuffer;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints the records of {@code fencegate read}, as payloads or as JSON. Runs on the main thread. */
 final class RecordPrinter {
@@ -41,14 +42,14 @@ final class RecordPrinter {
     }
 
     void print(final LastRecord last) {
-        final JsonObject json =
+        final ObjectNode json =
                 isJson ? identity(last.token(), last.sequence(), last.generation(), last.position()) : null;
         print(json, last.payload(), last.offset());
     }
 
     void print(final ReplayedRecord record) {
         final byte[] payload = bytesOf(record.payload());
-        final JsonObject json = isJson
+        final ObjectNode json = isJson
                 ? identity(record.token(), record.sequence(), record.generation(), record.position())
                         .put("time", timeOf(record.timestampNs()))
                 : null;
@@ -65,7 +66,7 @@ final class RecordPrinter {
     void print(final RecordView record) {
         final boolean isChunk = record.isSnapshotChunk();
         if (isJson) {
-            final JsonObject json = identity(record.token(), record.sequence(), record.generation(), record.position())
+            final ObjectNode json = identity(record.token(), record.sequence(), record.generation(), record.position())
                     .put("time", timeOf(record.timestampNs()))
                     .put("bookmark", record.bookmark().toString());
             print(isChunk ? json.put("snapshot", true) : json, bytesOf(record.payload()), record.offset());
@@ -88,14 +89,14 @@ final class RecordPrinter {
         return Instant.ofEpochSecond(0, timestampNs).toString();
     }
 
-    private JsonObject identity(final long token, final long sequence, final long generation, final long position) {
-        return Formats.putToken(new JsonObject().put("verdict", "FOUND").put("resource", name), token)
+    private ObjectNode identity(final long token, final long sequence, final long generation, final long position) {
+        return Formats.putToken(Json.object().put("verdict", "FOUND").put("resource", name), token)
                 .put("sequence", sequence)
                 .put("generation", generation)
                 .put("position", position);
     }
 
-    private void print(final JsonObject json, final byte[] payload, final long offset) {
+    private void print(final ObjectNode json, final byte[] payload, final long offset) {
         if (!hasPrinted) {
             hasPrinted = true;
             progress.close();
@@ -115,7 +116,7 @@ final class RecordPrinter {
         }
     }
 
-    private static JsonObject withPayload(final JsonObject json, final byte[] payload) {
+    private static ObjectNode withPayload(final ObjectNode json, final byte[] payload) {
         json.put("length", payload.length);
         try {
             return json.put(

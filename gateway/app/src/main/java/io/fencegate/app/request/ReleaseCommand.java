@@ -2,7 +2,7 @@ package io.fencegate.app.request;
 
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.grant.Grant;
@@ -51,7 +51,7 @@ public final class ReleaseCommand extends ClientCommand {
         client.release(grant);
         print(
                 Formats.putToken(
-                        new JsonObject().put("verdict", "RELEASED").put("resource", grant.resource()), grant.token()),
+                        Json.object().put("verdict", "RELEASED").put("resource", grant.resource()), grant.token()),
                 "RELEASED resource=" + grant.resource() + " token=" + Formats.token(grant.token()));
         return ExitCode.DONE.code();
     }

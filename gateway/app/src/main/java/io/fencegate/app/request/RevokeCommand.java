@@ -3,7 +3,7 @@ package io.fencegate.app.request;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
@@ -15,6 +15,7 @@ import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Verdict;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate revoke}: ends any client's lease and fences its holder. */
 @Command(
@@ -52,10 +53,10 @@ public final class RevokeCommand extends ClientCommand {
     @Override
     protected int execute(final FencegateClient client) {
         final Revocation revocation = client.revoke(name);
-        final JsonObject json = new JsonObject()
+        final ObjectNode json = Json.object()
                 .put("verdict", "REVOKED")
                 .put("resource", name)
-                .putExact("revokedToken", revocation.revokedToken())
+                .setAll(Json.exact("revokedToken", revocation.revokedToken()))
                 .put("revokedClientId", Formats.clientId(revocation.revokedHolder()));
         Formats.putToken(json, revocation.grant().token()).put("ticket", Ticket.format(revocation.grant()));
         Formats.putIdentity(json, revocation.identity());
@@ -66,7 +67,7 @@ public final class RevokeCommand extends ClientCommand {
         if (hasGateway()) {
             final long fencedBy = fence(client, revocation);
             print(
-                    json.put("fenced", true).putExact("fenceToken", fencedBy),
+                    json.put("fenced", true).setAll(Json.exact("fenceToken", fencedBy)),
                     revoked + System.lineSeparator() + "FENCED resource=" + name + " by token="
                             + Formats.token(fencedBy) + ": older tokens are now refused");
         } else {
@@ -90,11 +91,11 @@ public final class RevokeCommand extends ClientCommand {
                             + failure.details() + adviceOn(failure)
                             + "; the old holder can write until a newer grant is opened"
                             + fencingAdvice(revocation),
-                    new JsonObject()
+                    Json.object()
                             .put("verdict", "REVOKED")
                             .put("resource", name)
-                            .putExact("revokedToken", revocation.revokedToken())
-                            .putExact("token", revocation.grant().token())
+                            .setAll(Json.exact("revokedToken", revocation.revokedToken()))
+                            .setAll(Json.exact("token", revocation.grant().token()))
                             .put("ticket", Ticket.format(revocation.grant()))
                             .put("fenced", false));
         }

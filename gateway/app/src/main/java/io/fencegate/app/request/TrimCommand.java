@@ -1,7 +1,7 @@
 package io.fencegate.app.request;
 
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.error.OffsetMismatchException;
@@ -73,7 +73,7 @@ public final class TrimCommand extends HolderCommand {
         }
         print(
                 Formats.putToken(
-                                new JsonObject().put("verdict", "TRIMMED").put("resource", writer.resource()),
+                                Json.object().put("verdict", "TRIMMED").put("resource", writer.resource()),
                                 writer.grant().token())
                         .put("before", before)
                         .put("nextOffset", writer.nextOffset()),

@@ -3,7 +3,7 @@ package io.fencegate.app.request;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.lifecycle.ShutdownSignal;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.OutputClosedException;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate watch}: prints lease events as they happen. */
 @Command(
@@ -95,13 +96,13 @@ public final class WatchCommand extends ClientCommand implements WatchListener {
     public void onWatching(final long revision) {
         closeInterruption();
         hasWatched = true;
-        print(new JsonObject().put("kind", "WATCHING").put("revision", revision), "WATCHING revision=" + revision);
+        print(Json.object().put("kind", "WATCHING").put("revision", revision), "WATCHING revision=" + revision);
     }
 
     @Override
     public void onEvent(final LeaseEvent event) {
         final String time = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
-        final JsonObject json = new JsonObject()
+        final ObjectNode json = Json.object()
                 .put("kind", event.kind().name())
                 .put("time", time)
                 .put("revision", event.revision())
@@ -120,7 +121,7 @@ public final class WatchCommand extends ClientCommand implements WatchListener {
     @Override
     public void onGap() {
         print(
-                new JsonObject().put("kind", "GAP"),
+                Json.object().put("kind", "GAP"),
                 terminal().screen().out(TextStyle.YELLOW, "GAP")
                         + " events may have been missed; see: fencegate leases");
         if (interruption == null) {

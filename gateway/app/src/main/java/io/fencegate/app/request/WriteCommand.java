@@ -3,7 +3,7 @@ package io.fencegate.app.request;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
@@ -23,6 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate write}: writes records with a ticket or an external token. */
 @Command(
@@ -178,7 +179,7 @@ public final class WriteCommand extends ClientCommand {
                         + " restore (--floor), power loss or a sequencer rebuild, or when newer fences were reclaimed;"
                         + " the lease was released and acquired again; use the new ticket: " + ticket);
         print(
-                Formats.putToken(new JsonObject().put("healed", true).put("resource", name), opened.token())
+                Formats.putToken(Json.object().put("healed", true).put("resource", name), opened.token())
                         .put("ticket", ticket),
                 null);
     }
@@ -247,7 +248,7 @@ public final class WriteCommand extends ClientCommand {
                 tooLargeFields().put("payloadLengthMax", payloadLengthMax));
     }
 
-    private JsonObject tooLargeFields() {
-        return Formats.putToken(new JsonObject().put("verdict", "TOO_LARGE").put("resource", name), grant.token());
+    private ObjectNode tooLargeFields() {
+        return Formats.putToken(Json.object().put("verdict", "TOO_LARGE").put("resource", name), grant.token());
     }
 }

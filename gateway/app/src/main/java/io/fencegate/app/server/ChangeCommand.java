@@ -3,7 +3,7 @@ package io.fencegate.app.server;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
@@ -75,10 +75,7 @@ abstract class ChangeCommand implements Callable<Integer> {
                 new ControlClient(() -> keys), configuration.get(Settings.CLUSTER_MEMBERS), terminal::printNotice);
         terminal.print(
                 output.json()
-                        ? new JsonObject()
-                                .put("state", result)
-                                .put("members", list.membersText())
-                                .toString()
+                        ? Json.text(Json.object().put("state", result).put("members", list.membersText()))
                         : result + " members=" + list.membersText());
         return ExitCode.DONE.code();
     }

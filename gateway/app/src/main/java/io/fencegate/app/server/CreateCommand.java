@@ -4,7 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
@@ -73,10 +73,7 @@ public final class CreateCommand implements Callable<Integer> {
     /** Returns the line that confirms a request. */
     static String requested(final Path directory, final boolean isJson) {
         return isJson
-                ? new JsonObject()
-                        .put("state", "REQUESTED")
-                        .put("dir", directory.toString())
-                        .toString()
+                ? Json.text(Json.object().put("state", "REQUESTED").put("dir", directory.toString()))
                 : NameText.printable("REQUESTED dir=" + directory);
     }
 }

@@ -2,7 +2,7 @@ package io.fencegate.app.server;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.secret.Admissions;
@@ -31,6 +31,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate credentials}: manages the principals in a credentials file, and their secrets. */
 @Command(
@@ -154,7 +155,7 @@ public final class CredentialsCommand implements Callable<Integer> {
         final CredentialBook table = Admissions.read(file);
         for (final String known : table.names()) {
             final String prefixText = table.prefix(new Principal(known)).text();
-            final JsonObject json = new JsonObject().put("name", known);
+            final ObjectNode json = Json.object().put("name", known);
             String text = known;
             if (table.verifier(new Principal(known)).isRotating()) {
                 json.put("secrets", 2);
@@ -164,7 +165,7 @@ public final class CredentialsCommand implements Callable<Integer> {
                 json.put("prefix", prefixText);
                 text += " prefix=" + NameText.printable(prefixText);
             }
-            terminal.print(rights.printsJson() ? json.toString() : text);
+            terminal.print(rights.printsJson() ? Json.text(json) : text);
         }
     }
 
@@ -335,7 +336,7 @@ public final class CredentialsCommand implements Callable<Integer> {
 
     private void printStored(
             final String outcome, final Principal principal, final String prefixText, final String secret) {
-        final JsonObject json = new JsonObject().put(outcome, principal.name()).put("file", file.toString());
+        final ObjectNode json = Json.object().put(outcome, principal.name()).put("file", file.toString());
         String text = outcome + "=" + principal.name() + " file=" + file;
         if (!prefixText.isEmpty()) {
             json.put("prefix", prefixText);
@@ -348,7 +349,7 @@ public final class CredentialsCommand implements Callable<Integer> {
             json.put("secret", secret);
             text += " secret=" + secret;
         }
-        terminal.print(rights.printsJson() ? json.toString() : text);
+        terminal.print(rights.printsJson() ? Json.text(json) : text);
     }
 
     private void remove(final Principal principal) {
@@ -375,10 +376,7 @@ public final class CredentialsCommand implements Callable<Integer> {
         PrivateFile.replace(file, ClusterSecret.PRINCIPAL.whole(changed.format(PrivateFile.read(file))));
         terminal.print(
                 rights.printsJson()
-                        ? new JsonObject()
-                                .put(outcome, principal.name())
-                                .put("file", file.toString())
-                                .toString()
+                        ? Json.text(Json.object().put(outcome, principal.name()).put("file", file.toString()))
                         : outcome + "=" + principal.name() + " file=" + file);
     }
 

@@ -3,7 +3,7 @@ package io.fencegate.app.server;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Setting;
@@ -76,13 +76,12 @@ public final class DoctorCommand implements Callable<Integer> {
         for (final Finding finding : findings) {
             failed |= finding.health() == Health.FAIL;
             if (output.json()) {
-                terminal.print(new JsonObject()
+                terminal.print(Json.text(Json.object()
                         .put("check", finding.check())
                         .put("health", finding.health().name())
                         .put("found", finding.found())
                         .put("why", finding.why())
-                        .put("mend", finding.fix())
-                        .toString());
+                        .put("mend", finding.fix())));
             } else {
                 terminal.print(String.format("%-4s  %-16s  %s", finding.health(), finding.check(), finding.found()));
                 if (finding.health() != Health.OK) {

@@ -5,7 +5,7 @@ import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.lifecycle.TerminalListener;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.Durations;
 import io.fencegate.assembly.config.Configuration;
@@ -21,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate server restore}: lets a new cluster form with the data of a lost one. */
 @Command(
@@ -110,17 +111,17 @@ public final class HostRestoreCommand implements Callable<Integer> {
 
     private void print(final ClusterRestore.Result result) {
         final String rules = result.hasRules() ? "restored" : "missing";
-        final JsonObject json = new JsonObject()
+        final ObjectNode json = Json.object()
                 .put("state", "RESTORED")
                 .put("source", result.source().toString())
                 .put("position", result.position())
-                .putExact("floor", result.floor())
+                .setAll(Json.exact("floor", result.floor()))
                 .put("grantDelayMs", result.grantDelayMs())
                 .put("rules", rules)
                 .put("complete", result.doubt().isEmpty());
         terminal.print(
                 output.json()
-                        ? json.toString()
+                        ? Json.text(json)
                         : NameText.printable("RESTORED source=" + result.source() + " position=" + result.position()
                                 + " floor=" + result.floor() + " grantDelayMs=" + result.grantDelayMs() + " rules="
                                 + rules + (result.doubt().isEmpty() ? "" : " complete=false")));

@@ -6,7 +6,7 @@ import io.fencegate.app.cli.NodeChoice;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.lifecycle.DiskGuard;
 import io.fencegate.app.lifecycle.TerminalListener;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.Durations;
 import io.fencegate.assembly.config.Configuration;
@@ -25,6 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate init}: prepares the directory of a gateway or member, and exits. */
 @Command(
@@ -123,7 +124,7 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private void print(final Site site, final Preparation.Result result) {
-        final JsonObject json = new JsonObject()
+        final ObjectNode json = Json.object()
                 .put("state", result.state().name())
                 .put("partition", site.partition().toString());
         final StringBuilder text = new StringBuilder(result.state() + " partition=" + site.partition());
@@ -137,6 +138,6 @@ public final class InitCommand implements Callable<Integer> {
                 .append(result.isRegistered())
                 .append(" journal=")
                 .append(site.journal());
-        terminal.print(output.json() ? json.toString() : NameText.printable(text.toString()));
+        terminal.print(output.json() ? Json.text(json) : NameText.printable(text.toString()));
     }
 }

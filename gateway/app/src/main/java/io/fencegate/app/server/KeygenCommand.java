@@ -3,7 +3,7 @@ package io.fencegate.app.server;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.ClientCommand;
 import io.fencegate.assembly.directory.DataDirectory;
@@ -104,7 +104,7 @@ public final class KeygenCommand extends ClientCommand {
                     ExitCode.REFUSED,
                     "KEY_IN_USE: the sequencer seals every grant with this key, so gateways would refuse them all:"
                             + " fingerprint=" + retire + "; first switch to another with: fencegate sequencer keys add",
-                    new JsonObject().put("verdict", "KEY_IN_USE").put("fingerprint", Formats.fingerprint(retired)));
+                    Json.object().put("verdict", "KEY_IN_USE").put("fingerprint", Formats.fingerprint(retired)));
         }
         keys.retire(retired);
         progress().close();
@@ -116,10 +116,9 @@ public final class KeygenCommand extends ClientCommand {
         terminal()
                 .print(
                         json()
-                                ? new JsonObject()
+                                ? Json.text(Json.object()
                                         .put("file", file.toString())
-                                        .put("fingerprint", fingerprint)
-                                        .toString()
+                                        .put("fingerprint", fingerprint))
                                 : "file=" + file + " fingerprint=" + fingerprint);
         return ExitCode.DONE.code();
     }

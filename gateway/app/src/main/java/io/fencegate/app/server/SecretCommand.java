@@ -2,7 +2,7 @@ package io.fencegate.app.server;
 
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.report.AssemblyException;
@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code fencegate server secret}: creates a cluster's secret file. */
 @Command(
@@ -61,7 +62,7 @@ public final class SecretCommand implements Callable<Integer> {
     public Integer call() {
         final NewLogin operator = NewLogin.generate(new Principal(ClusterSecret.OPERATOR));
         CredentialBook book = CredentialBook.NONE.with(operator.principal(), operator.verifier());
-        final JsonObject json = new JsonObject().put("file", file.toString());
+        final ObjectNode json = Json.object().put("file", file.toString());
         if (client == null) {
             PrivateFile.create(file, text(book, operator));
         } else {
@@ -73,7 +74,7 @@ public final class SecretCommand implements Callable<Integer> {
         }
         terminal.print(
                 output.json()
-                        ? json.toString()
+                        ? Json.text(json)
                         : NameText.printable("file=" + file + (client == null ? "" : " client=" + client)));
         return ExitCode.DONE.code();
     }

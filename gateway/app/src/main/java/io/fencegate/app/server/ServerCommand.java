@@ -11,7 +11,7 @@ import io.fencegate.app.lifecycle.ProcessHalt;
 import io.fencegate.app.lifecycle.ShutdownSignal;
 import io.fencegate.app.lifecycle.TerminalListener;
 import io.fencegate.app.output.AsyncOutput;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.ServerLog;
 import io.fencegate.app.output.Terminal;
@@ -34,6 +34,7 @@ import java.util.concurrent.Callable;
 import org.slf4j.event.Level;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The base of commands that run a server until Ctrl-C or SIGTERM. It launches the components in order, prints a READY
@@ -219,12 +220,12 @@ public abstract class ServerCommand implements Callable<Integer> {
     }
 
     private void printReady(final ServerEndpoints endpoints) {
-        final JsonObject json = new JsonObject().put("role", role).put("state", "READY");
+        final ObjectNode json = Json.object().put("role", role).put("state", "READY");
         final StringBuilder text = new StringBuilder("READY role=").append(role);
         endpoints.values().forEach((name, value) -> {
             json.put(name, value);
             text.append(' ').append(name).append('=').append(value);
         });
-        terminal.print(output.json() ? json.toString() : text.toString());
+        terminal.print(output.json() ? Json.text(json) : text.toString());
     }
 }

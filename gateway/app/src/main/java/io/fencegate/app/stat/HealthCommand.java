@@ -3,6 +3,7 @@ package io.fencegate.app.stat;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ public final class HealthCommand implements Callable<Integer> {
         final HealthCheck check = HealthCheck.of(settings, directory, role);
         final List<ServerHealth> servers = check.evaluate(check.read());
         for (final ServerHealth server : servers) {
-            terminal.print(output.json() ? server.json().toString() : server.title() + " " + server.state());
+            terminal.print(output.json() ? Json.text(server.json()) : server.title() + " " + server.state());
         }
         if (servers.isEmpty()) {
             terminal.printNotice("no matching server runs or has files here: dir=" + directory

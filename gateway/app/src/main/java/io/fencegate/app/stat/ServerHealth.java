@@ -1,7 +1,8 @@
 package io.fencegate.app.stat;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.storage.eventloop.EventLoopState;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The liveness and readiness of one server.
@@ -54,8 +55,8 @@ record ServerHealth(String role, String name, String state) {
         return (role + " " + name).strip();
     }
 
-    JsonObject json() {
-        final JsonObject json = new JsonObject().put("role", role);
+    ObjectNode json() {
+        final ObjectNode json = Json.object().put("role", role);
         if (!name.isEmpty()) {
             json.put("name", name);
         }

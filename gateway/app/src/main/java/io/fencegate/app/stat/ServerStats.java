@@ -1,6 +1,6 @@
 package io.fencegate.app.stat;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.core.metrics.TimeMetric;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A snapshot of one running server's counters, by name. Some are in groups, such as {@code answers ACCEPTED}.
@@ -161,18 +162,20 @@ final class ServerStats {
         return texts.stream().map(Object::toString).collect(Collectors.joining(","));
     }
 
-    JsonObject json() {
-        final JsonObject json = new JsonObject().put("role", role);
+    ObjectNode json() {
+        final ObjectNode json = Json.object().put("role", role);
         if (!name.isEmpty()) {
             json.put("name", name);
         }
         values.forEach((counter, value) -> {
             if (value instanceof Map<?, ?> members) {
-                final JsonObject group = new JsonObject();
+                final ObjectNode group = Json.object();
                 members.forEach((member, count) -> group.put((String) member, (Long) count));
-                json.put(counter, group);
+                json.set(counter, group);
             } else if (value instanceof List<?> texts) {
-                json.put(counter, texts.stream().map(Object::toString).toList());
+                json.set(
+                        counter,
+                        Json.strings(texts.stream().map(Object::toString).toList()));
             } else if (value instanceof Long number) {
                 json.put(counter, number.longValue());
             } else {

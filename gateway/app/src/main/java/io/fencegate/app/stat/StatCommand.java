@@ -2,6 +2,7 @@ package io.fencegate.app.stat;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.output.TextStyle;
 import java.net.InetSocketAddress;
@@ -97,7 +98,7 @@ public final class StatCommand implements Callable<Integer> {
     private ExitCode print(final List<ServerStats> stats) {
         final String time = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
         if (options.json()) {
-            stats.forEach(found -> terminal.print(found.json().put("time", time).toString()));
+            stats.forEach(found -> terminal.print(Json.text(found.json().put("time", time))));
             return ExitCode.DONE;
         }
         terminal.print(terminal.screen().out(TextStyle.BOLD, String.format(ROW, "ROLE", "COUNTER", "VALUE")));

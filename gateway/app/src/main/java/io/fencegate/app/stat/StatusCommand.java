@@ -1,6 +1,7 @@
 package io.fencegate.app.stat;
 
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.output.TextStyle;
 import io.fencegate.sequencer.upkeep.Readiness;
@@ -46,7 +47,7 @@ public final class StatusCommand implements Callable<Integer> {
 
     private ExitCode print(final List<ServerStats> nodes) {
         if (options.json()) {
-            nodes.forEach(node -> terminal.print(node.json().toString()));
+            nodes.forEach(node -> terminal.print(Json.text(node.json())));
         } else {
             printTable(nodes);
         }

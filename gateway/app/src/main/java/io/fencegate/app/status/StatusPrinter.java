@@ -1,6 +1,6 @@
 package io.fencegate.app.status;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.output.TextStyle;
 import java.util.ArrayList;
@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints an assessment: a row or an object for each server, and then the verdict. */
 final class StatusPrinter {
@@ -40,14 +41,13 @@ final class StatusPrinter {
     }
 
     void printJson() {
-        assessment.servers().forEach(server -> terminal.print(json(server).toString()));
-        terminal.print(new JsonObject()
+        assessment.servers().forEach(server -> terminal.print(Json.text(json(server))));
+        terminal.print(Json.text(Json.object()
                 .put("role", "deployment")
                 .put("state", assessment.state().name())
                 .put("canLoseHost", assessment.canLoseHost())
-                .put("reasons", assessment.reasons())
-                .put("notes", assessment.notes())
-                .toString());
+                .set("reasons", Json.strings(assessment.reasons()))
+                .set("notes", Json.strings(assessment.notes()))));
     }
 
     void printTable() {
@@ -64,8 +64,8 @@ final class StatusPrinter {
         assessment.notes().forEach(note -> terminal.print("note: " + note));
     }
 
-    private JsonObject json(final Server server) {
-        final JsonObject json = new JsonObject().put("role", server.role());
+    private ObjectNode json(final Server server) {
+        final ObjectNode json = Json.object().put("role", server.role());
         if (server.role().equals(Server.GATEWAY)) {
             json.put("partition", server.partition());
         }

@@ -1,11 +1,12 @@
 package io.fencegate.app.timeline;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes a timeline as one HTML page that loads nothing. The page's script draws it from JSON. */
 final class HtmlTimeline {
@@ -23,44 +24,35 @@ final class HtmlTimeline {
     static String render(final Timeline timeline) throws IOException {
         final long originMs = TimeUnit.NANOSECONDS.toMillis(timeline.firstNs);
         final long originNs = TimeUnit.MILLISECONDS.toNanos(originMs);
-        final StringBuilder json = new StringBuilder(
-                "{\"originMs\":" + originMs + ",\"spanUs\":" + TimeUnit.NANOSECONDS.toMicros(timeline.lastNs - originNs)
-                        + ",\"merged\":" + timeline.isMerged() + ",\"laneOrder\":" + timeline.usedLanes());
-        appendNames(json, "lanes", timeline.lanes.all());
-        appendNames(json, "resources", timeline.resources.all());
-        appendItems(json, "tenures", timeline.tenures, originNs);
-        appendItems(json, "writes", timeline.writes, originNs);
-        appendItems(json, "refusals", timeline.refusals, originNs);
+        final ObjectNode json = Json.object()
+                .put("originMs", originMs)
+                .put("spanUs", TimeUnit.NANOSECONDS.toMicros(timeline.lastNs - originNs))
+                .put("merged", timeline.isMerged());
+        timeline.usedLanes().forEach(json.putArray("laneOrder")::add);
+        json.set("lanes", Json.strings(timeline.lanes.all()));
+        json.set("resources", Json.strings(timeline.resources.all()));
+        addItems(json.putArray("tenures"), timeline.tenures, originNs);
+        addItems(json.putArray("writes"), timeline.writes, originNs);
+        addItems(json.putArray("refusals"), timeline.refusals, originNs);
         // Without a "<", no name can end the script element.
-        final String data = json.append('}').toString().replace("<", "\\u003c");
+        final String data = Json.text(json).replace("<", "\\u003c");
         return resource("timeline.html")
                 .replace("/*WARNING*/", timeline.warning())
                 .replace("/*SCRIPT*/", resource("timeline.js"))
                 .replace("/*DATA*/", data);
     }
 
-    private static void appendNames(final StringBuilder json, final String field, final List<String> names) {
-        json.append(",\"").append(field).append("\":[");
-        for (int i = 0; i < names.size(); i++) {
-            JsonObject.quote(json.append(i == 0 ? "" : ","), names.get(i));
-        }
-        json.append(']');
-    }
-
-    private static void appendItems(
-            final StringBuilder json, final String field, final Layer layer, final long originNs) {
-        json.append(",\"").append(field).append("\":[");
-        String separator = "";
+    private static void addItems(final ArrayNode items, final Layer layer, final long originNs) {
         for (final Item item : layer.items()) {
-            json.append(separator + "[" + item.lane + "," + item.resource + ","
-                    + TimeUnit.NANOSECONDS.toMicros(item.startNs - originNs) + ","
-                    + TimeUnit.NANOSECONDS.toMicros(item.endNs - item.startNs) + "," + item.count + ",\""
-                    + item.tokens() + "\",");
-            JsonObject.quote(json, item.detail);
-            json.append(']');
-            separator = ",";
+            items.addArray()
+                    .add(item.lane)
+                    .add(item.resource)
+                    .add(TimeUnit.NANOSECONDS.toMicros(item.startNs - originNs))
+                    .add(TimeUnit.NANOSECONDS.toMicros(item.endNs - item.startNs))
+                    .add(item.count)
+                    .add(item.tokens())
+                    .add(item.detail);
         }
-        json.append(']');
     }
 
     private static String resource(final String name) throws IOException {

@@ -6,7 +6,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.journal.BackupChoice;
 import io.fencegate.app.journal.JournalLocation;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.report.FailureText;
@@ -104,14 +104,13 @@ public final class TimelineCommand implements Callable<Integer> {
         final long refusals = Timeline.count(timeline.refusals);
         terminal.print(
                 output.json()
-                        ? new JsonObject()
+                        ? Json.text(Json.object()
                                 .put("file", file.toString())
                                 .put("records", timeline.records)
                                 .put("holders", holders)
                                 .put("refusals", refusals)
                                 .put("complete", timeline.warning().isEmpty())
-                                .put("positionFirst", timeline.positionFirst)
-                                .toString()
+                                .put("positionFirst", timeline.positionFirst))
                         : "DRAWN file=" + file + " records=" + timeline.records + " holders=" + holders + " refusals="
                                 + refusals);
         return ExitCode.DONE.code();

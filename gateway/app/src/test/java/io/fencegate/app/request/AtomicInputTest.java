@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.codecs.WireLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits on the input of {@code write --atomic}, and the offsets that options accept. */
 class AtomicInputTest {
-    private final AtomicInput input = new AtomicInput("orders", new JsonObject());
+    private final AtomicInput input = new AtomicInput("orders", Json.object());
 
     @Test
     void lineEndsDoNotCountTowardsTheLimit() throws IOException {

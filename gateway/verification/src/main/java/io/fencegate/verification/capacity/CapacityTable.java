@@ -1,10 +1,11 @@
 package io.fencegate.verification.capacity;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * How figures look: for people as a table in Markdown, for programs as JSON.
@@ -23,8 +24,8 @@ final class CapacityTable {
             return "| " + what + " | " + number() + " " + unit + " |";
         }
 
-        JsonObject json() {
-            return new JsonObject()
+        ObjectNode json() {
+            return Json.object()
                     .put("figure", name)
                     .put("what", what)
                     .put("value", value)

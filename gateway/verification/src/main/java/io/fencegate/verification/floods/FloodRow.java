@@ -1,6 +1,6 @@
 package io.fencegate.verification.floods;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.harness.Paired;
 import java.util.List;
@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a flood did to its neighbour and to the gateway. Immutable.
@@ -76,10 +77,10 @@ record FloodRow(
                                 .collect(Collectors.joining(", ")));
     }
 
-    JsonObject json() {
-        final JsonObject refusals = new JsonObject();
+    ObjectNode json() {
+        final ObjectNode refusals = Json.object();
         refused.forEach((verdict, count) -> refusals.put(verdict.name(), count));
-        return new JsonObject()
+        return Json.object()
                 .put("flood", flood.title())
                 .put("sent", sent)
                 .put("p50AloneNs", Math.round(medianNs(false, 50) * NANOS_PER_MICRO))
@@ -89,6 +90,6 @@ record FloodRow(
                 .put("unharmed", isUnharmed())
                 .put("journaled", journaled)
                 .put("memoryBytes", memoryBytes)
-                .put("refused", refusals);
+                .set("refused", refusals);
     }
 }

@@ -1,12 +1,13 @@
 package io.fencegate.verification.harness;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One line of results, as {@code name=value} pairs or as JSON. Not thread-safe.
  */
 public final class ResultLine {
-    private final JsonObject object = new JsonObject();
+    private final ObjectNode object = Json.object();
     private final StringBuilder text = new StringBuilder();
 
     /** Adds a text. */
@@ -28,6 +29,6 @@ public final class ResultLine {
 
     /** Returns the text, without a final newline. */
     public String line(final boolean json) {
-        return json ? object.toString() : text.toString();
+        return json ? Json.text(object) : text.toString();
     }
 }

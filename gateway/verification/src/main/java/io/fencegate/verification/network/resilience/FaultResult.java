@@ -1,7 +1,8 @@
 package io.fencegate.verification.network.resilience;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The result of one fault, as a row of a Markdown table or as JSON.
@@ -42,17 +43,17 @@ record FaultResult(
                 + (held() ? checked.size() + " held" : "BROKEN: " + String.join("; ", broken)) + " |";
     }
 
-    JsonObject json() {
-        return new JsonObject()
+    ObjectNode json() {
+        return Json.object()
                 .put("fault", fault.number())
                 .put("title", fault.title())
                 .put("expected", fault.expected().name())
                 .put("ending", outcome.name())
-                .put("client", timeline)
+                .set("client", Json.strings(timeline))
                 .put("time", recoveryTime)
                 .put("tookMs", tookMs)
-                .put("properties", checked)
-                .put("broken", broken)
+                .set("properties", Json.strings(checked))
+                .set("broken", Json.strings(broken))
                 .put("held", held());
     }
 }

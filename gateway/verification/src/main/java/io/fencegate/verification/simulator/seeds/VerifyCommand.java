@@ -1,6 +1,6 @@
 package io.fencegate.verification.simulator.seeds;
 
-import io.fencegate.app.output.JsonObject;
+import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.harness.TestCommand;
@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code verify}: simulates many seeds, and checks the properties in each run. */
 @Command(
@@ -127,7 +128,7 @@ public final class VerifyCommand extends TestCommand {
 
     private void print(final SeedTotals totals, final CheckedRun broken) {
         if (isJson()) {
-            final JsonObject json = new JsonObject()
+            final ObjectNode json = Json.object()
                     .put("seeds", totals.seeds())
                     .put("from", from)
                     .put("simulatedSeconds", TimeUnit.NANOSECONDS.toSeconds(totals.virtualNs()))
@@ -138,8 +139,8 @@ public final class VerifyCommand extends TestCommand {
             for (final FaultKind fault : mode().faultKinds()) {
                 json.put(fault.name(), totals.faults().of(fault));
             }
-            print(json.put("broken", broken == null ? "" : broken.failure().property())
-                    .toString());
+            print(Json.text(
+                    json.put("broken", broken == null ? "" : broken.failure().property())));
         } else {
             table(totals).forEach(terminal()::print);
         }

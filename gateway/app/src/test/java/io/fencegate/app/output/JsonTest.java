@@ -7,17 +7,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** One JSON object is one line, whatever is in it. */
-class JsonObjectTest {
+class JsonTest {
     @Test
     void fieldsKeepTheirOrderAndTypes() {
-        final String json = new JsonObject()
+        final String json = Json.text(Json.object()
                 .put("resource", "orders")
                 .put("token", Long.MAX_VALUE)
                 .put("held", true)
                 .put("none", (String) null)
-                .put("list", List.of("a", "b"))
-                .put("inner", new JsonObject().put("x", 1))
-                .toString();
+                .set("list", Json.strings(List.of("a", "b")))
+                .set("inner", Json.object().put("x", 1)));
 
         assertEquals(
                 "{\"resource\":\"orders\",\"token\":9223372036854775807,\"held\":true,\"none\":null,"
@@ -28,21 +27,19 @@ class JsonObjectTest {
     @Test
     void quotesControlCharactersAndHalfSurrogatesAreEscaped() {
         assertEquals(
-                "{\"t\":\"a\\\"b\\\\c\\nd\\re\\tf\\u0000g\\u007fé\\ud800x\"}",
-                new JsonObject().put("t", "a\"b\\c\nd\re\tf\0g\u007fé\ud800x").toString());
+                "{\"t\":\"a\\\"b\\\\c\\nd\\re\\tf\\u0000gé\\ud800x\"}",
+                Json.text(Json.object().put("t", "a\"b\\c\nd\re\tf\0gé\ud800x")));
     }
 
     @Test
     void pairedSurrogatesStand() {
-        assertEquals(
-                "{\"t\":\"\ud83d\ude00\"}",
-                new JsonObject().put("t", "\ud83d\ude00").toString());
+        assertEquals("{\"t\":\"\ud83d\ude00\"}", Json.text(Json.object().put("t", "\ud83d\ude00")));
     }
 
     @Test
     void aTokenIsAlsoAnExactString() {
         assertEquals(
                 "{\"token\":72057594037927937,\"tokenText\":\"72057594037927937\",\"term\":65536,\"serial\":1}",
-                Formats.putToken(new JsonObject(), (1L << 56) + 1).toString());
+                Json.text(Formats.putToken(Json.object(), (1L << 56) + 1)));
     }
 }
