@@ -44,7 +44,7 @@ public final class Jvm {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            assertTrue(process.waitFor(100, TimeUnit.SECONDS), Files.readString(output));
+            assertTrue(process.waitFor(100, TimeUnit.SECONDS), "The process still runs.\n" + Files.readString(output));
             assertEquals(0, process.exitValue(), Files.readString(output));
         } finally {
             process.destroyForcibly().waitFor();

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -106,12 +107,14 @@ class FullHeapTest {
     /** Fills its heap between a grant and the handle, and then acquires the same lock on another thread. */
     static final class FailedAcquire implements ConnectionObserver {
         private static final long FULL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+        private static final long BLOCKED_NS = TimeUnit.SECONDS.toNanos(2);
 
         /** A set must fail while it holds its first lock. */
         private final int failingGrant = "set".equals(System.getProperty("kind")) ? 2 : 1;
 
         private final AtomicInteger grantsLeft = new AtomicInteger();
         private volatile boolean isFull;
+        private volatile long filledNs;
 
         public static void main(final String[] args) throws Exception {
             try (FencegateConnection gate = FencegateConnection.connect(args[0])) {
@@ -123,7 +126,19 @@ class FullHeapTest {
         public void onAcquire(final String name, final AcquireOutcome outcome, final long durationNs) {
             if (outcome == AcquireOutcome.ACQUIRED && grantsLeft.decrementAndGet() == 0) {
                 FullHeap.fill();
+                filledNs = System.nanoTime();
                 isFull = true;
+            }
+        }
+
+        /** A semaphore reads its number of permits after the grant. If it can still start that, it waits for room. */
+        private void freeForBlockedCalls() {
+            while (true) {
+                final long leftNs = isFull ? filledNs + BLOCKED_NS - System.nanoTime() : BLOCKED_NS;
+                if (leftNs <= 0) {
+                    FullHeap.free();
+                }
+                LockSupport.parkNanos(leftNs > 0 ? leftNs : BLOCKED_NS);
             }
         }
 
@@ -138,6 +153,7 @@ class FullHeapTest {
                 default -> semaphore::acquire;
             };
             gate.addObserver(this);
+            Thread.ofPlatform().daemon().start(this::freeForBlockedCalls);
             // Loads what this class needs later, when it could not.
             FullHeap.free();
             acquire.call().close();
