@@ -184,7 +184,6 @@
 
         <!-- What Aeron, Agrona and Chronicle need of the JVM stands in one file, shared by tests, launcher and benchmarks. -->
         <jvm.flags>@${root.directory}/tuning/jvm/required.args</jvm.flags>
-        <jvm.flags.jdk/>
         <!-- How many JVMs share the test classes of a module: most of them wait more than they compute. -->
         <test.forks>2</test.forks>
         <!-- Seconds for all the tests that one of those JVMs runs. Each test also has a timeout of its own. -->
@@ -465,7 +464,7 @@
                     <artifactId>maven-failsafe-plugin</artifactId>
                     <version>${maven-failsafe-plugin.version}</version>
                     <configuration>
-                        <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} ${test.driver.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
+                        <argLine>${jvm.flags} ${test.jvm.flags} ${test.driver.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
                         <forkCount>${test.forks}</forkCount>
                         <excludedGroups>${tests.excluded}</excludedGroups>
                         <forkedProcessTimeoutInSeconds>${test.fork.timeout}</forkedProcessTimeoutInSeconds>
@@ -564,7 +563,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>${maven-surefire-plugin.version}</version>
                     <configuration>
-                        <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} ${test.driver.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
+                        <argLine>${jvm.flags} ${test.jvm.flags} ${test.driver.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
                         <forkCount>${test.forks}</forkCount>
                         <excludedGroups>${tests.excluded}</excludedGroups>
                         <forkedProcessTimeoutInSeconds>${test.fork.timeout}</forkedProcessTimeoutInSeconds>
@@ -707,37 +706,19 @@
                         <version>${checkstyle.version}</version>
                     </dependency>
                 </dependencies>
+                <executions>
+                    <execution>
+                        <phase>process-sources</phase>
+                        <goals>
+                            <goal>check</goal>
+                        </goals>
+                    </execution>
+                </executions>
             </plugin>
         </plugins>
     </build>
 
     <profiles>
-        <profile>
-            <!-- Maven loads a plugin even to skip it, and JDK 17 cannot load Checkstyle. -->
-            <id>checkstyle</id>
-            <activation>
-                <property>
-                    <name>checkstyle.skip</name>
-                    <value>!true</value>
-                </property>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-checkstyle-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <phase>process-sources</phase>
-                                <goals>
-                                    <goal>check</goal>
-                                </goals>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
         <profile>
             <!-- Source jars, and javadoc jars of the public API. A doclint warning fails the build. -->
             <id>api-docs</id>
@@ -921,16 +902,6 @@
                 <tests.excluded/>
                 <test.driver.flags>--add-opens=java.base/sun.nio.ch=ALL-UNNAMED</test.driver.flags>
                 <test.fork.timeout>14400</test.fork.timeout>
-            </properties>
-        </profile>
-        <profile>
-            <!-- From JDK 24 on, sun.misc.Unsafe and native access warn unless told otherwise. -->
-            <id>jdk-24-and-later</id>
-            <activation>
-                <jdk>[24,)</jdk>
-            </activation>
-            <properties>
-                <jvm.flags.jdk>@${root.directory}/tuning/jvm/required-from-24.args</jvm.flags.jdk>
             </properties>
         </profile>
     </profiles>

@@ -123,8 +123,9 @@ fi
 if wanted 'enforcer: bytecode'; then
     checkstyle=$(sed -n 's|.*<checkstyle.version>\(.*\)<.*|\1|p' pom.xml)
     dependency gateway/testsupport/pom.xml com.puppycrawl.tools checkstyle "$checkstyle"
+    # No library is newer than the build's Java yet, so this lowers the limit.
     gate 'enforcer: bytecode (needs the network)' 'Banned Dependency: com.puppycrawl' \
-        mvn -B -q -pl gateway/testsupport enforcer:enforce@library-bytecode
+        mvn -B -q -pl gateway/testsupport enforcer:enforce@library-bytecode -Dmaven.compiler.release=17
 fi
 if wanted 'golden'; then
     sed -i 's/name="Write" id="3"/name="Write" id="13"/' codecs/src/main/sbe/fencegate-wire.xml

@@ -233,7 +233,7 @@
                 <configuration>
                     <!-- Stories, simulator and resilience, which take longest, come first: else one JVM ends long before the other. -->
                     <runOrder>reversealphabetical</runOrder>
-                    <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} ${test.driver.flags} ${test.archive.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
+                    <argLine>${jvm.flags} ${test.jvm.flags} ${test.driver.flags} ${test.archive.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
                 </configuration>
             </plugin>
             <plugin>
@@ -250,7 +250,7 @@
                         <configuration>
                             <forkCount>1</forkCount>
                             <!-- Behind each flood the driver has to notice that its clients are gone: by default that takes seconds. -->
-                            <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} ${test.archive.flags} -Xmx1g -Daeron.timer.interval=100ms</argLine>
+                            <argLine>${jvm.flags} ${test.jvm.flags} ${test.archive.flags} -Xmx1g -Daeron.timer.interval=100ms</argLine>
                         </configuration>
                     </execution>
                 </executions>

@@ -1,7 +1,7 @@
 # Builds the same files as build-image, on any host with a container engine. In an unpacked distribution, run:
 #   docker build -f container/Dockerfile -t fencegate:VERSION .
 
-# Any image of Debian 12, Ubuntu 22.04 or newer that has a JDK and openssl.
+# Any image of Debian 12, Ubuntu 22.04 or newer that has JDK 25 or newer and openssl.
 ARG JDK_IMAGE=eclipse-temurin:25-jdk-noble
 
 FROM ${JDK_IMAGE} AS build

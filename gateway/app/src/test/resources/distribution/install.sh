@@ -1,6 +1,6 @@
 # Installs, uses, removes and purges the package of $1 with dpkg, as root, in a throw-away copy of this machine: an
-# overlay in a mount namespace of its own, with its changes in memory. $2 is an empty folder. Exits with 77 where that
-# cannot be made.
+# overlay in a mount namespace of its own, with its changes in memory. $2 is an empty folder, and $3 a JDK. Exits with
+# 77 where the copy cannot be made.
 set -eu
 mount -t tmpfs -o size=512m none "$2" || exit 77
 mkdir "$2/changes" "$2/work" "$2/root"
@@ -12,14 +12,25 @@ cp "$1" "$2/root/tmp/fencegate.deb"
 cat >"$2/root/tmp/inside.sh" <<'INSIDE'
 set -eu
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
-export PATH FENCEGATE_CACHE=
+export PATH FENCEGATE_CACHE= JAVA_HOME="$1"
 cd /
-# The JDK of this machine need not come from a package.
-dpkg --force-depends -i /tmp/fencegate.deb >/dev/null
+dpkg -i /tmp/fencegate.deb >/dev/null
 echo "user: $(getent passwd fencegate | cut -d: -f1,6)"
 stat -c '%U:%G %a %n' /var/lib/fencegate /etc/fencegate/seal.key /usr/lib/systemd/system/fencegate-gateway.service
 fencegate --help | head -n 1 | cut -c1-16
 fencegate gateway --print-config --config /etc/fencegate/fencegate.properties 2>/dev/null | grep -o '^seal.key.file=[^ ]*'
+# An upgrade checks the Java of the units, not that of the shell.
+mkdir -p /tmp/old/bin
+cat >/tmp/old/bin/java <<'OLD'
+#!/bin/sh
+echo 'openjdk version "21.0.1"' >&2
+OLD
+chmod +x /tmp/old/bin/java
+echo JAVA_HOME=/tmp/old >>/etc/fencegate/environment
+dpkg -i /tmp/fencegate.deb 2>&1 | grep -o '^fencegate: [^;]*'
+echo "refused: $(dpkg-query --show --showformat '${Status}' fencegate)"
+echo "JAVA_HOME=\"$JAVA_HOME\"" >>/etc/fencegate/environment
+dpkg -i /tmp/fencegate.deb >/dev/null && echo upgraded
 # A stand-in for systemd with one node running, and a policy that protects the driver and the gateway.
 mkdir -p /run/systemd/system /tmp/mock
 cat >/tmp/mock/systemctl <<'MOCK'
@@ -38,7 +49,7 @@ rmdir /run/systemd/system
 echo '# mine' >>/etc/fencegate/fencegate.properties
 dpkg -r fencegate >/dev/null
 echo "removed, kept: $(echo /etc/fencegate/*) $(echo /usr/lib/fencegate* /usr/bin/fencegate*)"
-dpkg --force-depends -i /tmp/fencegate.deb >/dev/null
+dpkg -i /tmp/fencegate.deb >/dev/null
 tail -n 1 /etc/fencegate/fencegate.properties
 install -o fencegate -g fencegate -m 600 /etc/passwd /var/lib/fencegate/data
 install -o fencegate -g fencegate -m 600 /etc/passwd /etc/fencegate/credentials
@@ -46,14 +57,14 @@ kept() { stat -c '%u:%g %a' /var/lib/fencegate/data /etc/fencegate/seal.key /etc
 before=$(kept)
 dpkg -P fencegate 2>&1 | grep '^fencegate: kept'
 echo "purged, kept: $(echo /etc/fencegate/* /var/lib/fencegate/*)"
-dpkg --force-depends -i /tmp/fencegate.deb 2>&1 | sed -n 's/^fencegate: before you start.*, run: //p' | sh
+dpkg -i /tmp/fencegate.deb 2>&1 | sed -n 's/^fencegate: before you start.*, run: //p' | sh
 tail -n 1 /etc/fencegate/fencegate.properties
 [ "$(kept)" != "$before" ] || echo "installed again, with the same data, key and owner"
 dpkg -P fencegate 2>&1 | sed -n 's/^fencegate: to delete.*, run: //p' >/tmp/delete.sh
 sh /tmp/delete.sh >/dev/null 2>&1
 getent passwd fencegate || echo "deleted, no user"
 INSIDE
-chroot "$2/root" sh /tmp/inside.sh
+chroot "$2/root" sh /tmp/inside.sh "$3"
 # Prints what the package has left. The machine's own files, such as a checkout under /var, are not among the changes.
 cd "$2/changes"
 find etc usr var -name '*fencegate*' ! -path 'var/log/*' ! -path 'var/cache/debconf/*'

@@ -14,7 +14,7 @@ public interface HostInfo {
     /** Returns the file system that holds a path, or would hold it once it is created; empty if that is unknown. */
     Optional<Volume> volume(Path path);
 
-    /** Returns the JDK's feature version, such as 17. */
+    /** Returns the JDK's feature version, such as 25. */
     int jdkFeature();
 
     /**

@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Checks that this JVM is new enough, and has every flag of {@code tuning/jvm/required.args}. */
+/** Checks that this JVM has the flags of {@code tuning/jvm/required.args}. */
 final class JvmCheck {
-    private static final int JDK_FEATURE_MIN = 17;
+    /** These flags only silence warnings. */
+    private static final Pattern OPTIONAL =
+            Pattern.compile("--(enable-native-access|sun-misc-unsafe-memory-access)=.*");
+
     private static final Pattern PACKAGE = Pattern.compile("--add-(opens|exports)=java\\.base/([\\w.]+)=ALL-UNNAMED");
     private static final Pattern PROPERTY = Pattern.compile("-D([\\w.]+)=(.*)");
 
@@ -20,23 +23,20 @@ final class JvmCheck {
     Finding jvm() {
         final List<String> missing = new ArrayList<>();
         for (final String flag : SettingsReader.arguments("jvm/required.args")) {
-            if (!isInEffect(flag)) {
+            if (!OPTIONAL.matcher(flag).matches() && !isInEffect(flag)) {
                 missing.add(flag);
             }
         }
-        final boolean old = host.jdkFeature() < JDK_FEATURE_MIN;
         final String found = "jdk=" + host.jdkFeature()
                 + (missing.isEmpty() ? " flags=complete" : " missing=" + String.join(",", missing));
         return Finding.of(
                 "jvm",
-                old || !missing.isEmpty() ? Health.FAIL : Health.OK,
+                missing.isEmpty() ? Health.OK : Health.FAIL,
                 found,
-                "Agrona and Chronicle need JDK 17 or newer and access to java.base internals;"
+                "Agrona and Chronicle need access to java.base internals;"
                         + " without these flags start-up fails or the journal opens read-only, and Chronicle may"
                         + " send usage analytics",
-                old
-                        ? "apt-get install openjdk-17-jdk-headless"
-                        : "use the fencegate launcher, or run java @tuning/jvm/required.args");
+                "use the fencegate launcher, or run java @tuning/jvm/required.args");
     }
 
     private boolean isInEffect(final String flag) {

@@ -248,13 +248,6 @@ class DoctorTest {
     }
 
     @Test
-    void anOldJdkIsTooOld() {
-        host.jdkFeature(11);
-        assertEquals(Health.FAIL, laptop("jvm").health());
-        assertTrue(laptop("jvm").fix().contains("openjdk-17"));
-    }
-
-    @Test
     void checksThisMachine(@TempDir final Path directory) {
         final List<Finding> findings = Doctor.run(Profile.named("laptop"), directory.resolve("not/yet/there"));
         assertEquals(12, findings.size());

@@ -17,7 +17,6 @@ final class MadeUpHost implements HostInfo {
     private final Set<String> unreachable = new HashSet<>();
     private final Map<String, String> outputs = new HashMap<>();
     private int processors = 16;
-    private int jdkFeature = 17;
 
     MadeUpHost() {
         text("/sys/devices/system/cpu/online", "0-15");
@@ -77,11 +76,6 @@ final class MadeUpHost implements HostInfo {
         return this;
     }
 
-    MadeUpHost jdkFeature(final int feature) {
-        jdkFeature = feature;
-        return this;
-    }
-
     @Override
     public int processors() {
         return processors;
@@ -99,7 +93,7 @@ final class MadeUpHost implements HostInfo {
 
     @Override
     public int jdkFeature() {
-        return jdkFeature;
+        return 25;
     }
 
     @Override

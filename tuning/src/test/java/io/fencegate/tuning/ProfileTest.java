@@ -119,9 +119,6 @@ class ProfileTest {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + ROOT.resolve("tuning/jvm/required.args"));
-        if (Runtime.version().feature() >= 24) {
-            command.add("@" + ROOT.resolve("tuning/jvm/required-from-24.args"));
-        }
         command.add("@" + ROOT.resolve("tuning/profiles/" + profile + "/jvm.args"));
         command.addAll(flags);
         command.add("-version");

@@ -33,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that notes that it was called.
  */
 @Tag("system")
-@Tag("jdk")
 class LauncherTest {
     private static final Path SCRIPT = Path.of(System.getProperty("root.directory"), "fencegate");
 
@@ -58,7 +57,6 @@ class LauncherTest {
                 "gateway/app/src/main/java/B.java",
                 "gateway/app/src/test/java/T.java",
                 "tuning/jvm/required.args",
-                "tuning/jvm/required-from-24.args",
                 "tuning/jvm/command.args",
                 "tuning/profiles/laptop/jvm.args",
                 "tuning/profiles/server/jvm.args")) {
@@ -91,7 +89,7 @@ class LauncherTest {
                 "mvn",
                 "echo \"$@\" >>'" + directory.resolve("built") + "'; pwd >>'" + directory.resolve("built")
                         + "'; mkdir -p gateway/app/target/lib benchmarks/target/lib gateway/verification/target/lib");
-        release("17.0.15");
+        release("25.0.3");
     }
 
     @Test
@@ -246,18 +244,19 @@ class LauncherTest {
     }
 
     @Test
-    void anOldJdkIsRefusedAndANewOneGetsItsFlags() throws Exception {
+    void aJdkBefore25IsRefused() throws Exception {
         release("1.8.0_402");
         final Run old = launch(List.of("read", "x"));
         assertEquals(2, old.exitCode());
         assertTrue(old.err().contains("is version 8"), old.err());
 
-        release("25.0.1");
-        final Run recent = launch(List.of("read", "x"));
-        assertTrue(recent.args().contains("@" + home + "/tuning/jvm/required-from-24.args"), recent.out());
+        release("24.0.2");
+        final Run previous = launch(List.of("read", "x"));
+        assertEquals(2, previous.exitCode());
+        assertTrue(previous.err().contains("is version 24, and Fencegate needs a JDK, 25 or newer"), previous.err());
 
         Files.delete(tools.getParent().resolve("release"));
-        tool("java", "if [ \"$1\" = -version ]; then echo 'openjdk version \"17.0.1\" 2021' >&2; else echo ran; fi");
+        tool("java", "if [ \"$1\" = -version ]; then echo 'openjdk version \"25.0.1\" 2025' >&2; else echo ran; fi");
         final Run asked = launch(List.of("read", "x"));
         assertEquals("ran\n", asked.out());
     }
@@ -449,7 +448,7 @@ class LauncherTest {
 
     private void copyTuning() throws IOException {
         final Path source = SCRIPT.resolveSibling("tuning/jvm");
-        for (final String file : List.of("required.args", "required-from-24.args", "command.args", "raft.args")) {
+        for (final String file : List.of("required.args", "command.args", "raft.args")) {
             Files.copy(
                     source.resolve(file),
                     home.resolve("tuning/jvm").resolve(file),

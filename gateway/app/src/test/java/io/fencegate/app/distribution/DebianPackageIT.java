@@ -33,7 +33,7 @@ class DebianPackageIT {
 
         assertEquals(0, info.exitCode() + contents.exitCode() + control.exitCode(), info.printed());
         assertTrue(info.printed().contains("Package: fencegate\n"), info.printed());
-        assertTrue(info.printed().contains("Depends: default-jre-headless (>= 2:1.17) | "), info.printed());
+        assertTrue(info.printed().contains("Recommends: default-jre-headless (>= 2:1.25) | "), info.printed());
         for (final String line : List.of(
                 "-rwxr-xr-x root/root .* ./usr/lib/fencegate/bin/fencegate",
                 "lrw.* ./usr/bin/fencegate -> ../lib/fencegate/bin/fencegate",
@@ -67,7 +67,8 @@ class DebianPackageIT {
                 "sh",
                 script.toString(),
                 Packages.debianPackage().toString(),
-                copy.toString());
+                copy.toString(),
+                System.getProperty("java.home"));
 
         assumeTrue(
                 installed.exitCode() != CANNOT_BE_MADE,
@@ -81,6 +82,9 @@ class DebianPackageIT {
                         "root:root 644 /usr/lib/systemd/system/fencegate-gateway.service",
                         "Usage: fencegate",
                         "seal.key.file=/etc/fencegate/seal.key",
+                        "fencegate: /tmp/old/bin/java is not Java 25 or newer",
+                        "refused: install ok installed",
+                        "upgraded",
                         "systemctl try-restart fencegate-sequencer@1.service",
                         "systemctl stop fencegate-sequencer@1.service",
                         "removed, kept: /etc/fencegate/environment /etc/fencegate/fencegate.properties"

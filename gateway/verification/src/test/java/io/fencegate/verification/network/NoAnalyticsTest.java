@@ -139,9 +139,6 @@ class NoAnalyticsTest {
     /** What the JVM needs to run at all, without the switches for quietness. */
     private static List<String> flags() throws IOException {
         final List<String> flags = new ArrayList<>(Files.readAllLines(ROOT.resolve("tuning/jvm/required.args")));
-        if (Runtime.version().feature() >= 24) {
-            flags.addAll(Files.readAllLines(ROOT.resolve("tuning/jvm/required-from-24.args")));
-        }
         flags.removeIf(flag -> flag.isBlank()
                 || flag.startsWith("#")
                 || TELEPHONE.matcher(flag).find());
