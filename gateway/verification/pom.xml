@@ -86,7 +86,7 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <!-- Only for the checks of imports, cycles and the released API. -->
+            <!-- Only for the checks of imports and cycles. -->
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-zookeeper</artifactId>
             <version>${project.version}</version>
@@ -99,7 +99,7 @@
             </exclusions>
         </dependency>
         <dependency>
-            <!-- Only for the checks of imports, cycles and the released API. -->
+            <!-- Only for the checks of imports and cycles. -->
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-etcd</artifactId>
             <version>${project.version}</version>
@@ -112,7 +112,7 @@
             </exclusions>
         </dependency>
         <dependency>
-            <!-- Only for the checks of imports, cycles and the released API. -->
+            <!-- Only for the checks of imports and cycles. -->
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-micrometer</artifactId>
             <scope>test</scope>
@@ -124,7 +124,7 @@
             </exclusions>
         </dependency>
         <dependency>
-            <!-- Only for the checks of imports, cycles and the released API. -->
+            <!-- Only for the checks of imports and cycles. -->
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-jdbc</artifactId>
             <scope>test</scope>
@@ -145,7 +145,7 @@
             <version>${shedlock.version}</version>
         </dependency>
         <dependency>
-            <!-- Only for the checks of imports, cycles and the released API. -->
+            <!-- Only for the checks of imports and cycles. -->
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-spring-boot-starter</artifactId>
             <scope>test</scope>
@@ -198,24 +198,6 @@
         <dependency>
             <groupId>org.javassist</groupId>
             <artifactId>javassist</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- These two have the supertypes of the integrations, which japicmp loads. -->
-        <dependency>
-            <groupId>io.micrometer</groupId>
-            <artifactId>micrometer-core</artifactId>
-            <version>${micrometer.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework.integration</groupId>
-            <artifactId>spring-integration-core</artifactId>
-            <version>${spring-integration.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>

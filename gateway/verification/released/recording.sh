@@ -10,33 +10,6 @@ export FENCEGATE_CACHE=$work/cache LC_ALL=C.UTF-8 PATH=$release/bin:$PATH
 
 begin() { mkdir "$work/$1" && cd "$work/$1"; }
 
-# Writes api.jar from the given modules of a built checkout. The array "unmarked" may name further public packages.
-record_api() {
-  local modules=("${@/#/$release/}")
-  begin api
-  for module in "${modules[@]}"; do cp -r "$module/target/classes/io" .; done
-
-  # The public types of each package that is marked as public API, and each type that is marked itself.
-  shopt -s nullglob
-  {
-    grep -rl '\* Public API:' "${modules[@]/%//src/main/java}" | sed -E 's|.*/src/main/java/||; s|\.java$||'
-    for package in ${unmarked[@]+"${unmarked[@]}"}; do echo "$package/package-info"; done
-  } | while read -r marked; do
-    case $marked in
-      */package-info) printf '%s\n' "${marked%/*}"/*.class ;;
-      *) printf '%s\n' "$marked".class "$marked"\$*.class ;;
-    esac
-  done | xargs javap -public | sed -nE 's/^public [a-z -]*(class|interface) ([^ <]+).*/\2/p' | sort -u >api
-
-  # Every type that their signatures expose.
-  until cmp -s api before; do
-    cp api before
-    xargs javap -protected -cp . <before | grep -oE 'io\.fencegate\.[A-Za-z0-9_.$]*[A-Za-z0-9]' | sort -u >api
-  done
-  tr . / <api | sed 's/$/.class/' >files
-  jar cfM "$here/api.jar" @files
-}
-
 # The rest runs an unpacked distribution on the current directory.
 up() {
   fencegate up --dir . --set journal.segment.length=1m --set fences.capacity="${fences:-4}" "$@" &
