@@ -17,6 +17,24 @@ def outage_is_not_contention(run: Run) -> None:
     client.result(patient)
 
 
+@heavy_scenario
+def grant_delay_is_not_contention(run: Run) -> None:
+    servers = run.servers = run.once(lambda: run.servers.start_other(run.stack, "sequencer.grant.delay=1h"))
+    (relay, client), name = run.relayed_client(), run.name
+    relay.delays[b"FG.MULTIPLEX"] = 1  # The first wait then ends later at the sequencer than in the package.
+    equal(client.error("lock", name, timeout=2), "Unreachable")
+    relay.delays.clear()
+    patient = client.start("permit", f"{name}/patient", permits=1)
+    for timeout in (0, 0.3):
+        equal(client.error("lock", name, timeout=timeout), "Unreachable")
+        equal(client.error("lock_all", name, names=[name, f"{name}/b"], timeout=timeout), "Unreachable")
+        equal(client.error("permit", name, permits=2, timeout=timeout), "Unreachable")
+    equal({client.failure(call) for call in [client.start("lock", name, timeout=1) for _ in range(40)]}, {"Unreachable"})
+    run.once(lambda: servers.command("sequencer", "grant-delay", "0s", *servers.operator))
+    equal(client.result(patient), 0)
+    run.barrier.wait()  # One of the kinds ends the servers.
+
+
 @scenario
 def outage_loses_only_locks_with_a_shorter_ttl(run: Run) -> None:
     (relay, client), short = run.relayed_client(), f"{run.name}/short"

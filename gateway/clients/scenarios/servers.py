@@ -117,6 +117,10 @@ class Servers(ABC):
         process = self._start(self._proxy_command(), "proxy.listen=127.0.0.1:0", "proxy.login.required=true", *settings)
         return process, self._await_port(process)
 
+    def start_other(self, stack: ExitStack, *settings: str) -> "Servers":
+        """Starts a separate deployment on one host."""
+        return Up(self._fencegate, Path(stack.enter_context(TemporaryDirectory(dir=self.directory))), stack, *settings)
+
     @abstractmethod
     def verify_journal(self) -> None: ...
 
@@ -149,7 +153,7 @@ class Up(Servers):
     principal = "alice"
     secret = "a secret: with @ and %"
 
-    def __init__(self, fencegate: str, directory: Path, stack: ExitStack) -> None:
+    def __init__(self, fencegate: str, directory: Path, stack: ExitStack, *settings: str) -> None:
         super().__init__(fencegate, directory, stack)
         self._data = directory / "data"
         self.operator = [f"--dir={self._data}", f"--set=client.credentials.file={self.login}"]
@@ -164,6 +168,7 @@ class Up(Servers):
             f"sequencer.operator={self.principal}",
             "proxy.listen=127.0.0.1:0",
             "proxy.login.required=true",
+            *settings,
         )
         self.use_proxy(self._await_port(process))
 

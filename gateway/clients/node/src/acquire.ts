@@ -1,5 +1,5 @@
 import type { Cancellation } from "./cancellation.js";
-import { LockTakenError, UnreachableError } from "./errors.js";
+import { hasVerdict, LockTakenError, UnreachableError } from "./errors.js";
 import { Exchange } from "./exchange.js";
 import { POLL_MS } from "./lanes.js";
 import { type Lease, renew, renewalTime } from "./lease.js";
@@ -77,13 +77,13 @@ export class Acquire {
       return tries;
     }
     if (!this.isTry && !lane.failure && lane.verdictAt > this.#end) {
-      throw this.taken();
+      throw lane.withheld ?? this.taken();
     }
     throw new UnreachableError("UNREACHABLE", lane.failure ?? `Earlier acquires have no reply: resource=${this.name}`);
   }
 
   /** Returns null if the sequencer has ended the wait. After an error, the request may still be queued or granted. */
-  async request(id: RequestId, waitMs: number, isInBurst: boolean): Promise<Grant | null> {
+  async request(id: RequestId, waitMs: number, isInBurst: boolean, nextId: () => RequestId): Promise<Grant | null> {
     const grantedTtlMs = Math.max(this.terms.ttlMs, this.terms.minimumHoldMs);
     const blockEnd = this.#end + GRACE_MS / 2;
     // A poll goes through the window, and shows an unusable proxy sooner.
@@ -98,6 +98,7 @@ export class Acquire {
         return reply && this.#accept(reply, grantedTtlMs);
       }
       if (now() >= blockEnd) {
+        await this.#checkGrantDelay(nextId(), grantedTtlMs);
         throw this.taken();
       }
     }
@@ -105,6 +106,15 @@ export class Acquire {
 
   taken(): LockTakenError {
     return new LockTakenError(this.isTry ? "DENIED" : "WAIT_TIMED_OUT", `The lock is taken: resource=${this.name}`);
+  }
+
+  /** A position in the queue shows no holder, so this tries once. Cancelling the wait releases what that gets. */
+  async #checkGrantDelay(id: RequestId, ttlMs: number): Promise<void> {
+    await this.exchange.send(["FG.ACQUIRE", this.name, ttlMs, "WAIT", 0, ...id]).catch((error: unknown) => {
+      if (!hasVerdict(error, "UNREACHABLE")) {
+        throw error;
+      }
+    });
   }
 
   async #accept([ticket, token, nextOffset]: Granted, grantedTtlMs: number): Promise<Grant> {

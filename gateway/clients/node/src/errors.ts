@@ -22,7 +22,7 @@ export class LockTakenError extends FencegateError {}
 /** The write may have been stored, and the lock is lost. Acquire it again, and read. */
 export class InDoubtError extends FencegateError {}
 
-/** No proxy or server responded in time. A write that fails with this was not stored. */
+/** No proxy or server responded in time, or the sequencer is in a grant delay. A write that fails with this was not stored. */
 export class UnreachableError extends FencegateError {}
 
 /** A gate that has never connected does not trust a proxy's certificate, so a repeat would not help. */
@@ -57,7 +57,7 @@ export class InvalidRequestError extends FencegateError {}
 const CLASSES: [typeof FencegateError, RegExp][] = [
   [LockLostError, /^(STALE_TOKEN|LEASE_LOST|ACKNOWLEDGED_WRITES_LOST|GATEWAY_WENT_BACK)$/],
   [InDoubtError, /^IN_DOUBT$/],
-  [UnreachableError, /^(UNREACHABLE|RECOVERING)$/],
+  [UnreachableError, /^(UNREACHABLE|RECOVERING|GRANTS_WITHHELD)$/],
   [OffsetMismatchError, /^OFFSET_MISMATCH$/],
   [HistoryChangedError, /^HISTORY_CHANGED$/],
   [HistoryTrimmedError, /^TRIMMED$/],

@@ -144,7 +144,7 @@ export class Exchange {
         if (this.#isTransient(error)) {
           lane.failure = error.detail;
         } else {
-          lane.onVerdict();
+          lane.onVerdict(error);
         }
       }
       // Only a transfer or a blocked event loop makes an attempt last longer than planned.

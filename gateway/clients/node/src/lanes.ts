@@ -1,3 +1,4 @@
+import { type FencegateError, hasVerdict } from "./errors.js";
 import { now } from "./runtime.js";
 import { Limiter } from "./limiter.js";
 
@@ -22,6 +23,8 @@ export class Lane {
   verdictAt = -Infinity;
   /** Why the latest attempt had no verdict, if it had none. */
   failure: string | undefined;
+  /** The latest verdict, if it reported a grant delay. */
+  withheld: FencegateError | undefined;
   /** The number of commands that the proxy holds. */
   blocked = 0;
   nextWarningAt = 0;
@@ -38,7 +41,8 @@ export class Lane {
     return BLOCK_MS + Math.round(Math.random() * Math.min(this.blocked * BLOCK_SPREAD_MS, BLOCK_MAX_MS - BLOCK_MS));
   }
 
-  onVerdict(): void {
+  onVerdict(refusal?: FencegateError): void {
+    this.withheld = hasVerdict(refusal, "GRANTS_WITHHELD") ? refusal : undefined;
     this.verdictAt = now();
     this.failure = undefined;
   }

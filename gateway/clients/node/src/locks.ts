@@ -148,13 +148,14 @@ export class Locks {
     const { name, exchange } = acquire;
     const ids = this.#ids;
     const [id, giveBack] = ids.take(name);
+    const nextId = (): RequestId => ["ID", id, "SERIAL", this.#serial++];
     for (let failures = 0; ;) {
-      const request: RequestId = ["ID", id, "SERIAL", this.#serial++];
+      const request = nextId();
       const startedAt = now();
       const { waitMs } = acquire;
       let hasEnded = false;
       try {
-        const grant = await acquire.request(request, waitMs, this.#acquiring > BURST_SIZE);
+        const grant = await acquire.request(request, waitMs, this.#acquiring > BURST_SIZE, nextId);
         acquire.cancellation.throwIfAborted();
         if (grant) {
           return this.#keep(grant, { isRenewed: acquire.terms.renew, isForJob }, giveBack);
@@ -167,6 +168,9 @@ export class Locks {
         if (hasEnded || exchange.sentAt === 0) {
           giveBack();
           throw error;
+        }
+        if (waitMs === DAY_MS && hasVerdict(error, "GRANTS_WITHHELD")) {
+          continue;
         }
         // Only failures in quick succession count, so that a candidate outlasts any number of outages.
         failures = now() - startedAt < this.pool.timeoutMs ? failures + 1 : 1;

@@ -5,6 +5,7 @@ import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Cancellation } from "./cancellation.js";
 import {
+  hasVerdict,
   InDoubtError,
   InvalidRequestError,
   LockLostError,
@@ -186,7 +187,8 @@ export class SlotsCall {
     let counts;
     while (!(counts = await this.#readCounts())) {
       await this.#create().catch((error: unknown) => {
-        if (now() >= end || !CREATES_AGAIN.some((kind) => error instanceof kind)) {
+        const isOver = hasVerdict(error, "GRANTS_WITHHELD") ? this.wait.isOver() : now() >= end;
+        if (isOver || !CREATES_AGAIN.some((kind) => error instanceof kind)) {
           throw error;
         }
       });

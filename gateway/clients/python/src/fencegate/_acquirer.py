@@ -53,7 +53,7 @@ class _Ids:
 
 
 class _NameQueue(Limiter):
-    contended_at = -math.inf  # When the sequencer last replied to one of its acquires.
+    contended_at = -math.inf  # When a reply to one of its acquires last showed a holder.
 
 
 class Acquirer:
@@ -86,12 +86,14 @@ class Acquirer:
             if is_try:
                 yield from exchange.enter(queue, lane)
             elif not (yield from queue.acquire(lambda: end)):
-                if monotonic() - queue.contended_at < BLOCK_MS / 1000 + GRACE:
+                if self._is_contended(request):
                     raise _taken(request)
                 # Only the sequencer can show that the lock is taken, and that this is no outage.
                 return (yield from self._acquire_in_turn(exchange, request, end, is_try=True))
             is_admitted = True
             self._running += 1
+            if is_try and request.timeout and self._is_contended(request):
+                raise _taken(request)
             return (yield from self._acquire_with_id(exchange, request, end))
         finally:
             if is_admitted:
@@ -99,6 +101,10 @@ class Acquirer:
                 queue.release()
             if not queue.holders and self._queues.get(key) is queue:
                 del self._queues[key]
+
+    def _is_contended(self, request: LockRequest) -> bool:
+        queue = self._queues.get((request.name, False))
+        return queue is not None and monotonic() - queue.contended_at < BLOCK_MS / 1000 + GRACE
 
     def _short_attempt(self, request: LockRequest) -> float | None:
         """Splits a short wait among the proxies, so that a silent one does not use all of it."""
@@ -120,6 +126,8 @@ class Acquirer:
                     if lease := (yield from self._await_grant(exchange, request, wait, identity)):
                         return lease, give_back
                 except FencegateError as error:
+                    if error.verdict == "GRANTS_WITHHELD" and wait == TIME_MAX:
+                        continue
                     # Only failures in quick succession count, so that a standby outlasts any number of outages.
                     failures = failures + 1 if monotonic() - started_at < self._pool.timeout else 1
                     if error.verdict not in _STARTS_AGAIN or failures == _STARTS_MAX:
@@ -149,13 +157,14 @@ class Acquirer:
         while True:
             block_ms = math.ceil(max(min(block_ms, (block_end - monotonic()) * 1000), POLL_MS))
             reply = yield from exchange.send("FG.ACQUIRE", *arguments, block_ms=block_ms)
-            if queue := self._queues.get((request.name, False)):
-                queue.contended_at = monotonic()
             if not isinstance(reply, int):  # Otherwise it is the position in the queue.
                 break
             if monotonic() >= block_end:
+                yield from self._check_grant_delay(exchange, request, identity)
                 raise _taken(request)
             block_ms = self._pool.next_block_ms("FG.ACQUIRE")
+        if queue := self._queues.get((request.name, False)):
+            queue.contended_at = monotonic()
         if reply is None:
             return None
         lease = Lease(self._pool, request, reply, exchange.sent_at)
@@ -166,6 +175,17 @@ class Acquirer:
         if monotonic() >= renew_at:
             yield from lease.renew(exchange.deadline)
         return lease
+
+    def _check_grant_delay(
+        self, exchange: Exchange, request: LockRequest, identity: tuple[Word, ...]
+    ) -> Operation[None]:
+        """A position in the queue shows no holder, so this tries once. Cancelling the wait releases what that gets."""
+        ttl_ms = round(request.first_ttl * 1000)
+        try:
+            yield from exchange.send("FG.ACQUIRE", request.name, ttl_ms, "WAIT", 0, *identity[:-1], next(self._serials))
+        except Unreachable as error:
+            if error.verdict == "GRANTS_WITHHELD":
+                raise
 
     def _check_tick(self, lease: Lease) -> Operation[None]:
         """Refuses a grant that came so late that another host has, or may have, run this tick of a scheduled job."""

@@ -26,7 +26,7 @@ class InDoubt(FencegateError):
 
 
 class Unreachable(FencegateError):
-    """No proxy or server responded in time. A write that raises this was not stored."""
+    """No proxy or server responded in time, or the sequencer is in a grant delay. A write that raises this was not stored."""
 
 
 class OffsetMismatch(FencegateError):
@@ -71,7 +71,7 @@ class GateClosed(RuntimeError):
 _CLASSES: dict[type[FencegateError], str] = {
     LockLost: "STALE_TOKEN LEASE_LOST ACKNOWLEDGED_WRITES_LOST GATEWAY_WENT_BACK",
     InDoubt: "IN_DOUBT",
-    Unreachable: "UNREACHABLE RECOVERING",
+    Unreachable: "UNREACHABLE RECOVERING GRANTS_WITHHELD",
     OffsetMismatch: "OFFSET_MISMATCH",
     HistoryChanged: "HISTORY_CHANGED",
     HistoryTrimmed: "TRIMMED",

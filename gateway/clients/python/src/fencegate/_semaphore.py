@@ -188,8 +188,8 @@ class _Steps:
         while not (counts := (yield from self._read_counts())):
             try:
                 yield from self._create()
-            except (LockTaken, LockLost, InDoubt, Unreachable):
-                if monotonic() >= end:
+            except (LockTaken, LockLost, InDoubt, Unreachable) as error:
+                if monotonic() >= (self._wait.end if error.verdict == "GRANTS_WITHHELD" else end):
                     raise
         self._semaphore._is_checked = counts.permits == self._permits
         if counts.permits != self._permits:

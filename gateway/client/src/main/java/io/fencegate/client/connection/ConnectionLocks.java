@@ -5,6 +5,7 @@ import io.fencegate.client.connection.engine.lock.LockTable;
 import io.fencegate.client.connection.engine.read.Queries;
 import io.fencegate.client.lease.WatchListener;
 import io.fencegate.client.query.LeaseQuery;
+import io.fencegate.client.semaphore.Deadline;
 import io.fencegate.client.semaphore.Locks;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,13 +40,23 @@ final class ConnectionLocks implements Locks<HeldLock> {
     }
 
     @Override
+    public void abandon(final HeldLock lock) {
+        startRelease(lock);
+    }
+
+    @Override
     public void confirm(final String name) {
         locks.confirm(name, queries::isLive);
     }
 
     @Override
     public Optional<byte[]> read(final String name) {
-        return queries.read(name).map(LastRecord::payload);
+        return read(name, Deadline.never());
+    }
+
+    @Override
+    public Optional<byte[]> read(final String name, final Deadline deadline) {
+        return queries.read(name, deadline).map(LastRecord::payload);
     }
 
     @Override
@@ -57,6 +68,11 @@ final class ConnectionLocks implements Locks<HeldLock> {
     @Override
     public <T> T call(final LeaseQuery<T> query) {
         return queries.call(query);
+    }
+
+    @Override
+    public <T> T call(final LeaseQuery<T> query, final Deadline deadline) {
+        return queries.call(query, deadline);
     }
 
     @Override

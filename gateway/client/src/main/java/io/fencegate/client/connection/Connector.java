@@ -6,6 +6,7 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.address.GatewayDiscovery;
+import io.fencegate.client.connection.address.GatewayWatch;
 import io.fencegate.client.connection.address.HostLookup;
 import io.fencegate.client.connection.address.HostTracker;
 import io.fencegate.client.connection.address.LocalEndpoints;
@@ -73,6 +74,9 @@ final class Connector implements ClientSource {
 
     /** Whether the hosts are still to be asked for the gateways. */
     private volatile boolean isDiscovering;
+
+    /** Null unless the hosts have reported that there is no gateway. */
+    private GatewayWatch gatewayWatch;
 
     Connector(final ConnectionString url, final Duration timeout, final boolean needsSequencer) {
         if (needsSequencer) {
@@ -152,7 +156,7 @@ final class Connector implements ClientSource {
                 if (client.poll() == 0) {
                     LockSupport.parkNanos(POLL_NS);
                 }
-                if (System.nanoTime() - startNs > limitNs || hasFailed() || hasMoved()) {
+                if (System.nanoTime() - startNs > limitNs || hasDriverFailed() || hasMoved()) {
                     throw new NotReachableException(
                             "The sequencer did not respond in time: unreachable=sequencer endpoints="
                                     + sequencerOf(local) + ". Check that its nodes are running"
@@ -211,10 +215,21 @@ final class Connector implements ClientSource {
 
     @Override
     public boolean hasFailed() {
+        return hasDriverFailed() || gatewayWatch != null && gatewayWatch.poll();
+    }
+
+    private boolean hasDriverFailed() {
         if (driverError instanceof LinkageError permanent && !OutOfMemory.isCauseOf(permanent)) {
             throw permanent;
         }
         return driverError != null;
+    }
+
+    @Override
+    public String failureReason() {
+        return driverError == null
+                ? "the deployment has got a gateway, and the locks so far have raised no fence"
+                : ClientSource.super.failureReason();
     }
 
     @Override
@@ -223,6 +238,8 @@ final class Connector implements ClientSource {
         driver = null;
         driverError = null;
         isReset = true;
+        isDiscovering |= gatewayWatch != null;
+        gatewayWatch = null;
     }
 
     private String sequencerOf(final LocalEndpoints found) {
@@ -251,6 +268,7 @@ final class Connector implements ClientSource {
             final Duration timeout = Duration.ofNanos(Math.min(timeoutNs, DISCOVERY_TIMEOUT.toNanos()));
             gateway = GatewayDiscovery.find(sequencer, timeout, url.hasGatewayParameter())
                     .orElse(null);
+            gatewayWatch = gateway == null ? new GatewayWatch(sequencer) : null;
             isDiscovering = false;
         }
         final ClientConfig config = config(Optional.ofNullable(found), sequencer);

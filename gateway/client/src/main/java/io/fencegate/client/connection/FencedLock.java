@@ -83,7 +83,7 @@ public class FencedLock implements Lock {
      *
      * @param wait the longest wait
      * @return a handle that unlocks when it is closed, or empty if the lock stayed taken
-     * @throws io.fencegate.client.error.NotReachableException if the time ran out while a server was unreachable
+     * @throws io.fencegate.client.error.NotReachableException if the time ran out in an outage or a grant delay
      * @throws InterruptedException if the thread is interrupted; no lease is left behind
      */
     public Optional<HeldLock> tryAcquire(final Duration wait) throws InterruptedException {
@@ -129,7 +129,7 @@ public class FencedLock implements Lock {
      * that a short wait still acquires a free lock.
      *
      * @return false if the lock stayed taken
-     * @throws io.fencegate.client.error.NotReachableException if the time ran out while a server was unreachable
+     * @throws io.fencegate.client.error.NotReachableException if the time ran out in an outage or a grant delay
      */
     @Override
     public boolean tryLock(final long time, final TimeUnit unit) throws InterruptedException {

@@ -49,12 +49,12 @@ public final class FencedSemaphore {
     }
 
     /**
-     * Waits for a permit for a limited time. A silent server can add the connection's timeout to that.
+     * Waits for a permit for a limited time. A silent server can add a second to that.
      *
      * @param wait the longest wait; zero takes only a slot that no waiter needs
      * @return the permit, or empty if all stayed taken
      * @throws io.fencegate.client.error.PermitsMismatchException if the semaphore has another number of permits
-     * @throws io.fencegate.client.error.NotReachableException if the time ran out while a server was unreachable
+     * @throws io.fencegate.client.error.NotReachableException if the time ran out in an outage or a grant delay
      * @throws InterruptedException if the thread is interrupted; no lease is left behind
      */
     public Optional<Permit> tryAcquire(final Duration wait) throws InterruptedException {

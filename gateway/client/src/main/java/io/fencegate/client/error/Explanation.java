@@ -26,7 +26,7 @@ record Explanation(String problem, String advice) {
 
     static final Explanation GRANTS_WITHHELD = new Explanation(
             "The sequencer withholds grants until the leases from before its restore or rebuild have ended",
-            "Retry after remainingMs, or acquire with a wait.");
+            "Retry after remainingMs, or shorten the delay with fencegate sequencer grant-delay.");
 
     String message(final String details) {
         return problem + ": " + details + (advice.isEmpty() ? "" : ". " + advice);

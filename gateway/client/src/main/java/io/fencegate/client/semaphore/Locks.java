@@ -23,16 +23,31 @@ public interface Locks<L> {
         return () -> release(lock);
     }
 
+    /** Releases a lock in an outage, without waiting for the confirmation if the client can. */
+    default void abandon(final L lock) {
+        release(lock);
+    }
+
     /** Finds out whether this client has lost a lock that it takes for its own, because that has no lease. */
     default void confirm(final String name) {}
 
     /** Returns the payload of a resource's last record. */
     Optional<byte[]> read(String name);
 
+    /** Like {@link #read(String)}. If the client can, it gives up on a silent server soon after the deadline. */
+    default Optional<byte[]> read(final String name, final Deadline deadline) {
+        return read(name);
+    }
+
     /** Appends a record that retention does not remove. */
     void store(L lock, byte[] payload);
 
     <T> T call(LeaseQuery<T> query);
+
+    /** Like {@link #call(LeaseQuery)}. If the client can, it gives up on a silent server soon after the deadline. */
+    default <T> T call(final LeaseQuery<T> query, final Deadline deadline) {
+        return call(query);
+    }
 
     /** Starts a watch, and returns what ends it. */
     Runnable watch(String prefix, WatchListener listener);

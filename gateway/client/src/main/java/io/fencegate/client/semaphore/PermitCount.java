@@ -32,22 +32,26 @@ public final class PermitCount<L> {
 
     /** Returns what is stored, which is nothing before the semaphore's first use. */
     public Optional<StoredPermits> read() {
-        return locks.read(names.settings()).map(payload -> StoredPermits.parse(names.settings(), payload));
+        return read(Deadline.never());
+    }
+
+    private Optional<StoredPermits> read(final Deadline deadline) {
+        return locks.read(names.settings(), deadline).map(payload -> StoredPermits.parse(names.settings(), payload));
     }
 
     /** Stores the caller's number if there is none, and throws {@link PermitsMismatchException} if there is another. */
-    void check() throws InterruptedException {
-        final Deadline deadline = Deadline.after(locks.timeout());
-        Optional<StoredPermits> stored = read();
+    void check(final Deadline deadline) throws InterruptedException {
+        final Deadline creation = Deadline.after(locks.timeout());
+        Optional<StoredPermits> stored = read(deadline);
         while (stored.isEmpty()) {
-            if (deadline.hasPassed()) {
+            if (creation.hasPassed()) {
                 throw new NotReachableException(
                         "The first caller of the semaphore has not stored its number of permits in time: resource="
                                 + names.settings() + ". Check who holds that lock.",
                         null);
             }
             tryCreate();
-            stored = read();
+            stored = read(deadline);
         }
         if (stored.get().permits() != names.permits()) {
             throw new PermitsMismatchException(names.name(), stored.get().permits(), names.permits());

@@ -71,15 +71,15 @@ public final class SlotSemaphore<L> {
 
     private Slot<L> attempt(final Deadline deadline) throws InterruptedException {
         if (!isChecked) {
-            check();
+            check(deadline);
         }
-        final Slot<L> spare = take(list(), FreeSlots::hasSpare);
+        final Slot<L> spare = take(list(deadline), FreeSlots::hasSpare, deadline);
         if (spare != null) {
-            return checked(spare);
+            return checked(spare, deadline);
         }
         if (deadline.hasPassed()) {
             // The slots may only seem taken, because this caller's number is outdated.
-            check();
+            check(deadline);
             return null;
         }
         final L queue = locks.tryAcquire(names.queue(), auxiliaryTtl(ttl), deadline.remaining());
@@ -90,7 +90,10 @@ public final class SlotSemaphore<L> {
         try {
             final Slot<L> first = awaitFirstFree(deadline);
             queueRelease = locks.startRelease(queue);
-            return first == null ? null : checked(first);
+            return first == null ? null : checked(first, deadline);
+        } catch (final NotReachableException outage) {
+            queueRelease = () -> locks.abandon(queue);
+            throw outage;
         } finally {
             queueRelease.run();
         }
@@ -112,12 +115,12 @@ public final class SlotSemaphore<L> {
                 final boolean isSilenceInDoubt = deadline.hasPassed() || !isSignalled && !events.isWatching();
                 final boolean isListDue = isRetryDue || signals.isListDue() || isSilenceInDoubt;
                 try {
-                    final FreeSlots free = isListDue ? list() : new FreeSlots(signals.freed(), 0);
+                    final FreeSlots free = isListDue ? list(deadline) : new FreeSlots(signals.freed(), 0);
                     // A caller with an outdated number must not keep the others from the slots that were added.
                     if (free.slots().isEmpty() && (isListDue || signals.hasChanged())) {
-                        check();
+                        check(deadline);
                     }
-                    final Slot<L> slot = take(free, any -> true);
+                    final Slot<L> slot = take(free, any -> true, deadline);
                     if (slot != null) {
                         return slot;
                     }
@@ -135,17 +138,17 @@ public final class SlotSemaphore<L> {
     }
 
     /** Tries listed slots. Others may be trying the same ones, so it goes on for as long as the list changes. */
-    private Slot<L> take(final FreeSlots listed, final Predicate<FreeSlots> mayTake) throws InterruptedException {
+    private Slot<L> take(final FreeSlots listed, final Predicate<FreeSlots> mayTake, final Deadline deadline) throws InterruptedException {
         FreeSlots free = listed;
         int attempts = FIRST_ATTEMPTS;
         while (!free.slots().isEmpty() && mayTake.test(free)) {
             final List<Integer> order = new ArrayList<>(free.slots());
             Collections.shuffle(order.subList(1, order.size()));
-            final Slot<L> slot = tryEach(order.subList(0, Math.min(attempts, order.size())));
+            final Slot<L> slot = tryEach(order.subList(0, Math.min(attempts, order.size())), deadline);
             if (slot != null) {
                 return slot;
             }
-            final FreeSlots next = list();
+            final FreeSlots next = list(deadline);
             if (next.slots().equals(free.slots())) {
                 break;
             }
@@ -156,7 +159,7 @@ public final class SlotSemaphore<L> {
     }
 
     /** Slots may be in different partitions, so an outage counts only if no other slot is granted. */
-    private Slot<L> tryEach(final List<Integer> numbers) throws InterruptedException {
+    private Slot<L> tryEach(final List<Integer> numbers, final Deadline deadline) throws InterruptedException {
         NotReachableException outage = null;
         int outages = 0;
         for (int i = 0; i < numbers.size() && outages < FIRST_ATTEMPTS; i++) {
@@ -166,6 +169,9 @@ public final class SlotSemaphore<L> {
                     return new Slot<>(numbers.get(i), lock);
                 }
             } catch (final NotReachableException unreachable) {
+                if (deadline.waitNs() > 0 && deadline.hasPassed()) {
+                    throw unreachable;
+                }
                 outage = unreachable;
                 outages++;
             }
@@ -177,22 +183,22 @@ public final class SlotSemaphore<L> {
     }
 
     /** Returns the slot if the number of permits is still the caller's, and otherwise releases it. */
-    private Slot<L> checked(final Slot<L> slot) throws InterruptedException {
-        boolean isValid = false;
+    private Slot<L> checked(final Slot<L> slot, final Deadline deadline) throws InterruptedException {
         try {
-            check();
-            isValid = true;
+            check(deadline);
             return slot;
-        } finally {
-            if (!isValid) {
-                locks.release(slot.lock());
-            }
+        } catch (final NotReachableException outage) {
+            locks.abandon(slot.lock());
+            throw outage;
+        } catch (final InterruptedException | RuntimeException | Error failure) {
+            locks.release(slot.lock());
+            throw failure;
         }
     }
 
-    private void check() throws InterruptedException {
+    private void check(final Deadline deadline) throws InterruptedException {
         try {
-            count.check();
+            count.check(deadline);
             isChecked = true;
         } catch (final PermitsMismatchException mismatch) {
             isChecked = false;
@@ -200,8 +206,8 @@ public final class SlotSemaphore<L> {
         }
     }
 
-    private FreeSlots list() {
-        return locks.call(new FreeSlotsQuery(names));
+    private FreeSlots list(final Deadline deadline) {
+        return locks.call(new FreeSlotsQuery(names), deadline);
     }
 
     private void pauseOrThrow(final NotReachableException outage, final Deadline deadline) throws InterruptedException {

@@ -49,6 +49,9 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
     /** Null unless the sequencer is reached through a proxy. */
     private RelayLink relay;
 
+    /** The epoch in which the sequencer has last shown a lease. */
+    private long grantingEpoch = DISCONNECTED;
+
     private boolean isStarted;
     private boolean isClosed;
 
@@ -165,6 +168,16 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
     /** Returns whether the leader has confirmed feature level 7. If not, the query precedes a later command. */
     public boolean checkSharedSessions() {
         return connection.checkSharedSessions();
+    }
+
+    /** Notes a grant or a holder in a response. No grant delay can follow that in the same session. */
+    public void onLeaseSeen() {
+        grantingEpoch = epoch();
+    }
+
+    /** Returns false if the current session has shown that the sequencer is not in a grant delay. */
+    public boolean mayWithholdGrants() {
+        return grantingEpoch == DISCONNECTED || grantingEpoch != epoch();
     }
 
     /** Forgets a refused login, and stops connecting until the next command or {@link #checkSession()}. */

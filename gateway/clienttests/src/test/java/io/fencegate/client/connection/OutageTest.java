@@ -87,6 +87,58 @@ class OutageTest {
         assertEquals(Optional.empty(), gate.election("timed").leader());
     }
 
+    @Test
+    void aSemaphoresTryFailsSoonAfterItsWait(final EmbeddedFencegate kit, final FencegateConnection gate)
+            throws Exception {
+        final Duration wait = Duration.ofSeconds(2);
+        gate.semaphore("slots", 1, Duration.ofHours(1)).acquire();
+        try (FencegateConnection patient = FencegateConnection.connect(kit.url() + "&timeout=10m")) {
+            final FencedSemaphore slots = patient.semaphore("slots", 1);
+            assertEquals(Optional.empty(), slots.tryAcquire(Duration.ZERO));
+            final Future<?> first = spawn(() -> slots.tryAcquire(wait.multipliedBy(4)));
+            Await.until(() -> gate.election("slots/queue").leader().isPresent());
+            kit.stopSequencer();
+            try {
+                assertInstanceOf(NotReachableException.class, failureOf(spawn(() -> slots.tryAcquire(wait))));
+                assertInstanceOf(NotReachableException.class, failureOf(first));
+            } finally {
+                kit.restartSequencer();
+            }
+            Await.until(() -> gate.election("slots/queue").leader().isEmpty());
+
+            kit.stopGateway();
+            try {
+                final Future<?> unchecked =
+                        spawn(() -> patient.semaphore("slots", 1).tryAcquire(wait));
+                assertInstanceOf(NotReachableException.class, failureOf(unchecked));
+            } finally {
+                kit.startGateway();
+            }
+        }
+    }
+
+    /** The TTL is so long that only a release frees a lock within the test. */
+    @Test
+    void aTryThatHasThrownLeavesNoLease(final EmbeddedFencegate kit, final FencegateConnection other) throws Exception {
+        try (FencegateConnection gate = FencegateConnection.connect(kit.url() + "&timeout=4s&ttl=1h")) {
+            gate.lock("warm").acquire().close();
+            kit.stopSequencer();
+            try {
+                final List<Future<?>> tries = List.of(
+                        spawn(gate.lock("thrown/try")::tryLock),
+                        spawn(() -> gate.lock("thrown/timed").tryLock(1, TimeUnit.SECONDS)),
+                        spawn(gate.lock("thrown/minimum").withMinimumHold(Duration.ofHours(1))::tryLock));
+                tries.forEach(attempt -> assertInstanceOf(NotReachableException.class, failureOf(attempt)));
+            } finally {
+                kit.restartSequencer();
+            }
+            Await.until(() -> gate.activeNames() == 0);
+            for (final String name : List.of("thrown/try", "thrown/timed", "thrown/minimum")) {
+                other.mutex(name).tryAcquire(Duration.ofSeconds(10)).orElseThrow().close();
+            }
+        }
+    }
+
     /** Without a seal key, a refusal has no proof that could heal the grant. */
     @Test
     void aTokenThatTheFloorHasPassedIsReplacedWithoutASealKey(

@@ -61,7 +61,7 @@ public final class SecuredServers implements AutoCloseable {
     public SecuredServers(
             final Path directory, final int partitions, final Credentials atSequencer, final Credentials atGateway)
             throws IOException {
-        this(directory, partitions, atSequencer, atGateway, Floor.NONE);
+        this(directory, partitions, atSequencer, atGateway, Floor.NONE, 0);
     }
 
     /** The gateway expects the sequencer to know a bound floor, but leaves its registration to the test. */
@@ -70,7 +70,8 @@ public final class SecuredServers implements AutoCloseable {
             final int partitions,
             final Credentials atSequencer,
             final Credentials atGateway,
-            final Floor floor)
+            final Floor floor,
+            final long grantDelayMs)
             throws IOException {
         this.partitions = partitions;
         final SealKey.Source keys =
@@ -78,6 +79,7 @@ public final class SecuredServers implements AutoCloseable {
         final Path aeron = directory.resolve("aeron");
         final SequencerConfig node = SequencerConfig.embedded(members, directory.resolve("sequencer"), aeron, keys)
                 .get(0)
+                .withGrantDelayMs(grantDelayMs)
                 .withAdmission(new Admission(Admission.SESSIONS_MAX_DEFAULT, atSequencer, Principal.ANONYMOUS));
         sequencer = SequencerCluster.launch(List.of(node), (member, reason, details, cause) -> failures.add(details));
         final MediaDriver.Context context = ClientDriverDirectories.newContext(directory)
@@ -123,6 +125,11 @@ public final class SecuredServers implements AutoCloseable {
         return ClientConfig.of(driver.aeronDirectoryName())
                 .withSequencer(MemberEndpoints.ingressEndpoints(members))
                 .withGateway(partitions == 1 ? "aeron:ipc" : "aeron:ipc;" + udp);
+    }
+
+    /** Returns the first node's address, where a test may serve a status report. */
+    int sequencerPort() {
+        return ports.first() + 4;
     }
 
     String url() {

@@ -66,6 +66,14 @@ public final class GatewayDiscovery {
                                 && "0".equals(server.get("journals")));
     }
 
+    /** Returns whether a report shows that a gateway exists, whose address it may not know. */
+    static boolean showsGateway(final StatusReport report) {
+        return !report.gateway().isEmpty()
+                || report.servers().stream()
+                        .anyMatch(server -> "sequencer".equals(server.get("role"))
+                                && !"0".equals(server.getOrDefault("journals", "0")));
+    }
+
     /** Returns the nodes of a list {@code 0=host:port,1=host:port}, in which the numbers may be missing. */
     public static List<HostPort> nodesOf(final String sequencer) {
         return Arrays.stream(sequencer.split(","))

@@ -104,6 +104,16 @@ public final class Failures {
                         + ttlMs + ". Retry, or use a longer TTL.");
     }
 
+    /** {@code remainingMs} is the rest of the grant delay, or 0 if that is unknown. */
+    public static Failure withheld(final String name, final long remainingMs) {
+        return new Failure(
+                "GRANTS_WITHHELD",
+                "Nobody holds the lock, but the sequencer withholds grants until the leases from before its restore or"
+                        + " rebuild have ended: resource=" + NameText.printable(name)
+                        + (remainingMs > 0 ? " remainingMs=" + remainingMs : "")
+                        + ". Retry later, or shorten the delay with fencegate sequencer grant-delay.");
+    }
+
     public static Failure healingFailed(final FencegateException fenced, final FencegateException cause) {
         final Failure stale = of(fenced);
         return new Failure(stale.verdict(), stale.message() + " Healing failed. " + cause.getMessage());

@@ -121,7 +121,7 @@ public final class AcquireCall extends Call<Acquired> {
             result.onFailure(failure);
         } else if (lease.isQueued() && session.sequencer.checkSession()) {
             // The sequencer counts the wait in log time, which an election has stopped.
-            result.onSuccess(null);
+            new NoGrant<>(scope, name, null, result).report(lease.response());
         } else {
             result.onFailure(Failures.of(session.sequencer.unreachable(CommandKind.ACQUIRE, name, true)));
         }
@@ -170,7 +170,9 @@ public final class AcquireCall extends Call<Acquired> {
         final LeaseVerdict verdict = response.verdict();
         if (verdict == LeaseVerdict.DENIED || verdict == LeaseVerdict.WAIT_TIMED_OUT) {
             leases.ids.giveBack(id);
-            succeed(null);
+            final NoGrant<Acquired> outcome = new NoGrant<>(scope, name, null, takeResult());
+            end();
+            outcome.report(response);
             return;
         }
         failure = Failures.of(session.sequencer.failureOf(lease));

@@ -87,7 +87,7 @@ public final class RepeatableAcquireCall extends Call<AcquireStatus> {
             wakeBy(reportsPosition ? blockEndNs : deadlineNs);
         } else if (lease.isQueued() && session.sequencer.checkSession()) {
             // The sequencer counts the wait in log time, which an election has stopped.
-            succeed(AcquireStatus.TAKEN);
+            reportNoGrant();
         } else {
             fail(session.sequencer.unreachable(CommandKind.ACQUIRE, key.name(), true));
         }
@@ -103,10 +103,16 @@ public final class RepeatableAcquireCall extends Call<AcquireStatus> {
         } else if (step == Step.HEALING && refusal != null) {
             release(Failures.healingFailed(fenced, session.sequencer.failureOf(lease)));
         } else if (refusal == LeaseVerdict.DENIED || refusal == LeaseVerdict.WAIT_TIMED_OUT) {
-            succeed(AcquireStatus.TAKEN);
+            reportNoGrant();
         } else {
             fail(session.sequencer.failureOf(lease));
         }
+    }
+
+    private void reportNoGrant() {
+        final NoGrant<AcquireStatus> outcome = new NoGrant<>(scope, key.name(), AcquireStatus.TAKEN, takeResult());
+        end();
+        outcome.report(lease.response());
     }
 
     private void onGranted() {

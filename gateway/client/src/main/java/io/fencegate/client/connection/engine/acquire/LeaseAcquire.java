@@ -1,5 +1,6 @@
 package io.fencegate.client.connection.engine.acquire;
 
+import io.fencegate.client.connection.engine.lock.LockRequest;
 import io.fencegate.client.connection.engine.lock.LockSlot;
 import io.fencegate.client.connection.engine.lock.Tenure;
 import io.fencegate.client.connection.engine.lock.Waiter;
@@ -50,6 +51,9 @@ final class LeaseAcquire {
 
     /** Null until an open is refused. */
     private SealRetry sealRetry;
+
+    /** Null unless {@link #checkForHolder} is in progress. */
+    private LeaseMachine holderCheck;
 
     /** Whether the latest attempt may wait in the sequencer's queue. */
     private boolean isQueueing;
@@ -106,6 +110,11 @@ final class LeaseAcquire {
         if (lease.queuePosition() > 0) {
             onQueued();
         }
+        if (lease.isQueued() && !waiter.isDone() && slot.hasUndecidedTry()) {
+            checkForHolder(nowNs);
+        } else {
+            stopHolderCheck();
+        }
         if (lease.isBackPressured()) {
             failIfTryIsOverdue(nowNs);
         }
@@ -123,12 +132,40 @@ final class LeaseAcquire {
             loop.client().gatewayLink(slot.name()).prepareSession();
         }
         waiter.isQueued = true;
-        if (!waiter.mayWait) {
+        if (!waiter.mayWait && (waiter.outage != null || !loop.sequencer().mayWithholdGrants())) {
             waiter.complete(null);
         }
     }
 
+    /**
+     * A queue position does not show whether anybody holds the lock, but the response to an acquire without a wait does.
+     * That leaves the queued acquire in its place, and needs no further right. If it is granted, so was the queued one.
+     */
+    private void checkForHolder(final long nowNs) {
+        if (holderCheck == null) {
+            holderCheck = new LeaseMachine(loop.sequencer().engine(), slot.name(), slot::run);
+            holderCheck.acquire(LockRequest.TTL_MIN_MS, 0, nowNs);
+        } else if (!holderCheck.isBusy()) {
+            final FencegateException failure = loop.sequencer().failureOf(holderCheck);
+            holderCheck = null;
+            if (failure == null || failure instanceof DeniedException denied && denied.currentToken() != 0) {
+                loop.sequencer().onLeaseSeen();
+                slot.run();
+            } else {
+                slot.failTries(failure);
+            }
+        }
+    }
+
+    private void stopHolderCheck() {
+        if (holderCheck != null) {
+            holderCheck.stop();
+            holderCheck = null;
+        }
+    }
+
     private State onGranted() {
+        loop.sequencer().onLeaseSeen();
         mayBeGranted = false;
         return State.GRANTED;
     }
@@ -136,13 +173,7 @@ final class LeaseAcquire {
     private State onFailed(final FencegateException failure, final long nowNs) {
         if (failure instanceof DeniedException denied) {
             mayBeGranted = false;
-            if (!waiter.mayWait && !waiter.isDone()) {
-                // A denial without a holder comes from a grant delay, during which no host would run a scheduled job.
-                waiter.outage = denied.currentToken() == 0
-                        ? new NotReachableException("Gave up on a lock that may be free:", denied)
-                        : null;
-                waiter.complete(null);
-            }
+            onDenied(denied);
             return waiter.isDone() ? State.ABANDONED : retryAt(nowNs + RETRY_NS);
         }
         final boolean hasWaitEnded = failure instanceof WaitCancelledException
@@ -155,6 +186,19 @@ final class LeaseAcquire {
             }
         }
         return retryAt(nowNs);
+    }
+
+    /** A denial without a holder comes from a grant delay, during which no host would run a scheduled job. */
+    private void onDenied(final DeniedException denied) {
+        if (denied.currentToken() == 0) {
+            slot.failTries(denied);
+            return;
+        }
+        loop.sequencer().onLeaseSeen();
+        if (!waiter.mayWait && !waiter.isDone()) {
+            waiter.outage = null;
+            waiter.complete(null);
+        }
     }
 
     private State retryAt(final long timeNs) {
@@ -227,6 +271,10 @@ final class LeaseAcquire {
 
     /** The next client repeats at once what was in flight, and gets a grant again that the tenure could not open. */
     void onClientGone() {
+        if (holderCheck != null) {
+            holderCheck.detach();
+            holderCheck = null;
+        }
         if (state == State.PENDING || state == State.HEALING || state == State.GRANTED) {
             mayBeGranted = true;
             state = State.RETRYING;
@@ -243,6 +291,6 @@ final class LeaseAcquire {
 
     /** Whether it waits in the sequencer's queue, and for nothing else. */
     boolean isQueued() {
-        return state == State.PENDING && tenure.lease().isQueued() && !waiter.isDone();
+        return state == State.PENDING && tenure.lease().isQueued() && !waiter.isDone() && holderCheck == null;
     }
 }

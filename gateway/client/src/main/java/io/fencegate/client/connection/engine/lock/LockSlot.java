@@ -1,6 +1,7 @@
 package io.fencegate.client.connection.engine.lock;
 
 import io.fencegate.client.connection.engine.loop.ClientLoop;
+import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.session.WakeupScheduler;
 import java.util.LinkedHashSet;
@@ -23,6 +24,9 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
 
     /** The waiters after the first, or null if there never were any. */
     private Set<Waiter> others;
+
+    /** Those of them whose wait is over, until a grant delay is ruled out. Null if there never were any. */
+    private Set<Waiter> undecided;
 
     private Tenure tenure;
 
@@ -109,9 +113,55 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
             // A queue position says nothing about the lock now. A response within the grace period clears this.
             waiter.outage = outage("sequencer");
         }
-        if (firstWaiter() != waiter) {
+        if (firstWaiter() == waiter) {
+            return;
+        }
+        if (waiter.outage == null && table.mayWithholdGrants()) {
+            undecided = undecided == null ? new LinkedHashSet<>() : undecided;
+            undecided.add(waiter);
+        } else {
             withdraw(waiter);
         }
+    }
+
+    /** Whether a wait is over, and its result depends on whether the sequencer is in a grant delay. */
+    public boolean hasUndecidedTry() {
+        final boolean hasTry = firstWaiter() != null && !first.mayWait || undecided != null && !undecided.isEmpty();
+        return hasTry && table.mayWithholdGrants();
+    }
+
+    /** Ends the waits that are over with an error, because the sequencer has neither granted the lock nor named a holder. */
+    public void failTries(final FencegateException cause) {
+        if (firstWaiter() != null && !first.mayWait) {
+            failTry(first, cause);
+        }
+        if (undecided != null) {
+            undecided.forEach(waiter -> failTry(waiter, cause));
+            undecided.clear();
+        }
+    }
+
+    private void failTry(final Waiter waiter, final FencegateException cause) {
+        if (!waiter.isDone()) {
+            waiter.outage = new NotReachableException("Gave up on a lock that may be free:", cause);
+            withdraw(waiter);
+        }
+    }
+
+    /** Without a grant delay, a waiter behind another one finds the lock taken. The first is left to its tenure. */
+    private void decideTries(final long nowNs) {
+        final boolean isGranting = isTaken() || !table.mayWithholdGrants();
+        for (final Waiter waiter : undecided) {
+            if (waiter.isDone() || waiter == firstWaiter()) {
+                continue;
+            }
+            if (isGranting) {
+                withdraw(waiter);
+            } else if (isTryOverdue(waiter, nowNs)) {
+                giveUp(waiter);
+            }
+        }
+        undecided.removeIf(waiter -> waiter.isDone() || waiter == firstWaiter());
     }
 
     /** Returns when a waiter last came closer to its result, but no time before {@code sinceNs}. */
@@ -184,6 +234,9 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     boolean work(final long nowNs) {
         boolean hasProgress = workPredecessor(nowNs);
         hasProgress |= tenure != null && tenure.work(nowNs);
+        if (undecided != null) {
+            decideTries(nowNs);
+        }
         if (isOwned() || isOnlyRetained()) {
             superviseHolder(nowNs);
         }

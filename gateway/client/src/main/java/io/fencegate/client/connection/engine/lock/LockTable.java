@@ -36,9 +36,6 @@ public final class LockTable implements Task, LoopLocks {
     /** The limit on names that are held or awaited. A gateway has as many fences by default. */
     static final int LOCKS_MAX = 65_536;
 
-    /** How long a timed acquire waits for a silent server, past its deadline, to learn whether the lock is free. */
-    private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
-
     private static final long SWEEP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int SWEEP_LIMIT = 256;
 
@@ -130,12 +127,14 @@ public final class LockTable implements Task, LoopLocks {
         if (leftNs <= 0) {
             updateIfWaiting(waiter, LockSlot::giveUp);
         }
-        return Math.min(leftNs, GRACE_NS);
+        return Math.min(leftNs, ClientLoop.GRACE_NS);
     }
 
     /** A scheduled job has one attempt per tick, so that attempt gets the connection's whole timeout. */
     private long graceNs(final Waiter waiter) {
-        return waiter.isTry && waiter.request.isScheduled() ? Math.max(GRACE_NS, loop.configuredTimeoutNs()) : GRACE_NS;
+        return waiter.isTry && waiter.request.isScheduled()
+                ? Math.max(ClientLoop.GRACE_NS, loop.configuredTimeoutNs())
+                : ClientLoop.GRACE_NS;
     }
 
     /** Withdraws without allocating, or releases what was granted meanwhile. */
@@ -528,6 +527,12 @@ public final class LockTable implements Task, LoopLocks {
 
     Tenure newTenure(final LockSlot slot, final Waiter waiter) {
         return source.newTenure(loop, slot, waiter);
+    }
+
+    /** Whether a lock can be unavailable although nobody holds it, as far as the connection knows. */
+    boolean mayWithholdGrants() {
+        return source.isSequencer()
+                && (loop.isReconnecting() || loop.sequencer().mayWithholdGrants());
     }
 
     WakeupScheduler<LockSlot> scheduler() {

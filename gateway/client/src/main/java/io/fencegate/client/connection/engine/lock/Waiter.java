@@ -22,7 +22,7 @@ public final class Waiter extends CompletableFuture<Tenure> {
     /** Null until the request is queued. */
     LockSlot slot;
 
-    /** Set before a null result that is due to an unreachable server, and not to another holder. */
+    /** Set before a null result that is due to an outage or a grant delay, and not to another holder. */
     public NotReachableException outage;
 
     /** Whether it waits behind another holder, local or not. Any thread may read it. */

@@ -50,6 +50,9 @@ public final class ClientLoop {
     /** How often a call that waits for a client checks whether the login was refused. */
     public static final long LOGIN_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** How long a timed acquire waits for a silent server, past its deadline, to learn whether the lock is free. */
+    public static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
+
     /** The writes that one lock may have pending. */
     public static final int WINDOW_WRITES_MAX = 256;
 
@@ -138,13 +141,24 @@ public final class ClientLoop {
 
     /** Waits for the first client, or throws as if {@code server} had not responded. */
     public void awaitClient(final String server, final String resource) {
+        awaitClient(server, resource, Long.MAX_VALUE);
+    }
+
+    /** The same for a step of a timed acquire, which also ends a grace period after its wait. */
+    public void awaitClient(final String server, final String resource, final long waitNs) {
         final long startNs = System.nanoTime();
         while (!Futures.await(started, LOGIN_CHECK_NS)) {
             checkFirstLogin();
-            if (System.nanoTime() - startNs >= timeoutNs) {
+            final long waitedNs = System.nanoTime() - startNs;
+            if (waitedNs >= timeoutNs || waitedNs > waitNs && graceLeftNs(startNs + waitNs) <= 0) {
                 throw timedOut(server, resource);
             }
         }
+    }
+
+    /** Returns what is left of the grace period if the servers have been silent since the given time. */
+    public long graceLeftNs(final long sinceNs) {
+        return GRACE_NS + exchangeDelayNs() - (System.nanoTime() - silentSinceNs(sinceNs));
     }
 
     /**
@@ -528,7 +542,7 @@ public final class ClientLoop {
     /** Until the source has a new client, tasks run against the closed one, and so still time out. */
     private void discardClient() {
         isDamaged = true;
-        final String reason = source.hasFailed() ? "the embedded media driver failed" : DAMAGED;
+        final String reason = source.hasFailed() ? source.failureReason() : DAMAGED;
         update(() -> tasks.forEach(task -> task.onClientGone(reason)));
         CloseHelper.quietCloseAll(client, replacement);
         replacement = null;

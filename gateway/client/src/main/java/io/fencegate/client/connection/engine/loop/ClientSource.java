@@ -27,8 +27,13 @@ public interface ClientSource extends AutoCloseable {
         return "the local Fencegate restarted on other ports";
     }
 
-    /** Whether a thread of the source's own media driver has died. It throws the error if a new driver would too. */
+    /** Whether the client must be discarded, as after its media driver has died. It throws if a new one would fail too. */
     boolean hasFailed();
+
+    /** Returns why {@link #hasFailed()}. */
+    default String failureReason() {
+        return "the embedded media driver failed";
+    }
 
     /** The client was discarded: stops the source's own media driver, and starts again from nothing. */
     void reset();

@@ -8,8 +8,10 @@ import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
+import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.lease.WatchListener;
 import io.fencegate.client.query.LeaseQuery;
+import io.fencegate.client.semaphore.Deadline;
 import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.client.session.lease.LeaseCommand;
@@ -62,9 +64,19 @@ public final class Queries {
     }
 
     public Optional<LastRecord> read(final String name) {
+        return read(name, Deadline.never());
+    }
+
+    /** Reads as a step of a timed acquire. After the deadline, a silent server gets only the grace period. */
+    public Optional<LastRecord> read(final String name, final Deadline deadline) {
         loop.checkGateway();
         try {
-            return Optional.of(readsOf(name).call(name, client -> new Read(new PendingRead(client, name))));
+            loop.awaitClient("gateway", name, deadline.remaining().toNanos());
+            return Optional.of(readsOf(name)
+                    .call(
+                            name,
+                            deadline.remaining().toNanos(),
+                            client -> new Read(new PendingRead(client, name), client.gatewayLink(name))));
         } catch (final RefusedException refused) {
             if (refused.verdict() == Verdict.NO_RECORD || refused.verdict() == Verdict.UNKNOWN_RESOURCE) {
                 return Optional.empty();
@@ -83,8 +95,13 @@ public final class Queries {
 
     /** Runs a query to its end. If the connection replaces its client, the query continues with the next command. */
     public <T> T call(final LeaseQuery<T> query) {
+        return call(query, Deadline.never());
+    }
+
+    /** Runs a query as a step of a timed acquire. After the deadline, a silent server gets only the grace period. */
+    public <T> T call(final LeaseQuery<T> query, final Deadline deadline) {
         final AtomicReference<T> result = new AtomicReference<>();
-        others.call(query.name(), client -> new QueryRequest<>(query, client, result::set));
+        others.call(query.name(), deadline.remaining().toNanos(), client -> new QueryRequest<>(query, client, result::set));
         return result.get();
     }
 
@@ -153,7 +170,6 @@ public final class Queries {
 
     /** Returns the queue of reads for a resource's partition. */
     private QueryQueue<LastRecord> readsOf(final String resource) {
-        loop.awaitClient("gateway", resource);
         return loop.locked(() -> {
             loop.checkOpen();
             return reads.computeIfAbsent(loop.client().partitionOf(resource), partition -> {
@@ -164,7 +180,12 @@ public final class Queries {
         });
     }
 
-    private record Read(PendingRead pending) implements QueryQueue.Request<LastRecord> {
+    private record Read(PendingRead pending, GatewayLink link) implements QueryQueue.Request<LastRecord> {
+        @Override
+        public boolean isLoggingIn() {
+            return link.isLoggingIn();
+        }
+
         @Override
         public LastRecord poll() {
             return pending.poll();

@@ -14,7 +14,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * Pipelines the queries to one server. Those beyond its window wait, and do not time out while earlier ones make progress.
- * Only {@link #call} is thread-safe.
+ * Only the {@code call} methods are thread-safe.
  *
  * @param <T> the response
  */
@@ -36,6 +36,11 @@ final class QueryQueue<T> implements Task {
         default long progressNs(final long sinceNs) {
             return sinceNs;
         }
+
+        /** Whether a login delays the response. */
+        default boolean isLoggingIn() {
+            return false;
+        }
     }
 
     QueryQueue(final ClientLoop loop, final String server, final int window, final ToLongFunction<T> tokenOf) {
@@ -46,12 +51,28 @@ final class QueryQueue<T> implements Task {
     }
 
     T call(final String name, final Function<FencegateClient, Request<T>> start) {
+        return call(name, Long.MAX_VALUE, start);
+    }
+
+    /** Runs a step of a timed acquire. Once {@code waitNs} has passed, a silent server gets only the grace period. */
+    T call(final String name, final long waitNs, final Function<FencegateClient, Request<T>> start) {
         final Query query = new Query(name, start);
         loop.update(() -> {
             loop.checkOpen();
             queries.add(query);
         });
+        if (!Futures.await(query.result, waitNs)) {
+            awaitGrace(query);
+        }
         return Futures.join(query.result);
+    }
+
+    private void awaitGrace(final Query query) {
+        final long startNs = System.nanoTime();
+        long leftNs = ClientLoop.GRACE_NS;
+        while (!Futures.await(query.result, leftNs)) {
+            leftNs = loop.locked(() -> query.checkGrace(startNs));
+        }
     }
 
     @Override
@@ -105,7 +126,24 @@ final class QueryQueue<T> implements Task {
             this.start = start;
         }
 
+        /** Returns the time until the next check. A query that it gives up stays in the window until its request ends. */
+        long checkGrace(final long startNs) {
+            final long latestNs = request == null ? anyProgressNs : request.progressNs(progressNs);
+            final long leftNs = loop.graceLeftNs(startNs + Math.max(0, latestNs - startNs));
+            if (leftNs > 0 || request != null && request.isLoggingIn()) {
+                return leftNs > 0 ? leftNs : ClientLoop.GRACE_NS;
+            }
+            result.completeExceptionally(new NotReachableException(
+                    "The wait has ended, and the " + server + " did not respond: unreachable=" + server + " resource="
+                            + name + ". Check that it is running and reachable.",
+                    loop.connectFailure()));
+            return 0;
+        }
+
         boolean tryComplete(final long nowNs) {
+            if (request == null && result.isDone()) {
+                return true;
+            }
             try {
                 final T response = poll(nowNs);
                 if (response == null) {
