@@ -101,18 +101,3 @@ def delayed_write_does_not_follow_a_deletion(run: Run) -> None:
     relay.flowing.set()
     until(lambda: relay.delayed_replies)
     equal(client.call("last", name), None)
-
-
-@scenario
-def job_at_a_proxy_of_an_earlier_release(run: Run) -> None:
-    relay, name = run.relay(), run.name
-    relay.is_of_earlier_release = True
-    client = run.client(run.servers.url(relay.port))
-    client.call("lock", f"{name}/renewed", ttl=TTL, minimum_hold=600)
-    client.call("lock", name, ttl=600, minimum_hold=2 * TTL, renew=False)
-    client.call("extend", name, ttl=300)
-    equal(client.error("extend", name, ttl=900), "FencegateError" if run.kind != "node" else "Fencegate")
-    client.call("release", name)
-    equal(client.error("lock", name, timeout=0), "LockTaken")
-    client.call("lock", name)
-    equal(client.call("is_held", f"{name}/renewed"), True)

@@ -18,14 +18,6 @@ def burst(run: Run) -> None:
     assert len(relay.connections) <= CONNECTIONS_MAX, len(relay.connections)
 
 
-@heavy_scenario
-def burst_at_a_proxy_of_an_earlier_release(run: Run) -> None:
-    relay = run.relay()
-    relay.is_of_earlier_release = True
-    equal(run.client(run.servers.url(relay.port)).call("burst", run.name, tasks=400), 400)
-    assert len(relay.connections) < 200, len(relay.connections)
-
-
 @scenario
 def full_window_delays_no_renewal_or_release(run: Run) -> None:
     relay, client = run.relayed_client("&timeout=1h")
@@ -72,15 +64,6 @@ def last_of_a_crowd_detects_a_silent_proxy(run: Run) -> None:
     relay.is_silent = False
     write(last)
     equal(client.result(following), tasks)
-
-
-@scenario_with(("asyncio", "node"))
-def blocks_stay_short_at_a_proxy_of_an_earlier_release(run: Run) -> None:
-    relay = run.relay()
-    relay.is_of_earlier_release = True
-    run.client(run.servers.url(relay.port)).start("follow_many", run.name, tasks=10)
-    until(lambda: len(relay.blocks) == 10 and min(relay.blocks.values()) > 1)
-    equal(set(relay.blocks.values()), {2000})
 
 
 @scenario

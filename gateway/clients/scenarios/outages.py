@@ -36,6 +36,15 @@ def grant_delay_is_not_contention(run: Run) -> None:
 
 
 @scenario
+def proxy_of_an_earlier_release_is_refused(run: Run) -> None:
+    relay = run.relay()
+    relay.is_of_earlier_release = True
+    refused = run.client(run.servers.url(relay.port)).error("lock", run.name, timeout=0)
+    equal(refused, "Fencegate" if run.kind == "node" else "FencegateError")
+    run.client(run.servers.url(relay.port, run.servers.port)).call("lock", run.name)
+
+
+@scenario
 def outage_loses_only_locks_with_a_shorter_ttl(run: Run) -> None:
     (relay, client), short = run.relayed_client(), f"{run.name}/short"
     client.call("lock", run.name)

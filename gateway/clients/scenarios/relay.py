@@ -154,10 +154,8 @@ class Link:
             return [b"ECHO", OUTAGE]
         if command == b"FG.HOSTS":
             return [b"FG.UNKNOWN"]
-        if relay.is_of_earlier_release and command in (b"FG.MULTIPLEX", b"FG.LASTEND"):
+        if relay.is_of_earlier_release and command == b"FG.MULTIPLEX":
             return [b"FG.UNKNOWN"]
-        if relay.is_of_earlier_release and command in (b"FG.RENEW", b"FG.RELEASE") and len(words) > 2:
-            return [*words, b"too many"]
         return words
 
     async def forward_replies(self, stream: asyncio.StreamReader) -> None:

@@ -3,7 +3,7 @@ import { hostname } from "node:os";
 import { setImmediate } from "node:timers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect as connectTls, type TLSSocket } from "node:tls";
-import { FencegateError, hasVerdict, InDoubtError, UnreachableError, UntrustedProxyError } from "./errors.js";
+import { FencegateError, InDoubtError, UnreachableError, UntrustedProxyError } from "./errors.js";
 import { BLOCK_MS } from "./lanes.js";
 import type { Login } from "./login.js";
 import { sharedLookup } from "./lookup.js";
@@ -37,8 +37,8 @@ const IDLE_MS = 60_000;
 
 /** One connection to a proxy. It logs in, and matches replies to requests. It does not keep the process alive. */
 export class Connection {
-  /** It is undefined during the handshake. A proxy without `FG.MULTIPLEX` runs one command at a time. */
-  mode: "multiplexed" | "serial" | undefined;
+  /** Whether the handshake has succeeded. */
+  isReady = false;
   /** When the handshake or a long transfer last advanced. */
   progressAt = 0;
   /** During the handshake, the time of its longest step so far. The next step gets twice that on top. */
@@ -94,7 +94,7 @@ export class Connection {
 
   /** Awaits the handshake. Each of its steps may take the timeout. */
   async ready(timeoutMs: number): Promise<void> {
-    if (!this.mode) {
+    if (!this.isReady) {
       this.#checkOpen();
       await this.#awaitReply(Symbol(), { timeoutMs });
     }
@@ -109,7 +109,7 @@ export class Connection {
     this.#write(request);
     if (isBlocking) {
       this.#blocked.add(number);
-      if (this.mode === "multiplexed" && !this.#hasHeartbeat) {
+      if (!this.#hasHeartbeat) {
         void this.#sendHeartbeats();
       }
     }
@@ -254,7 +254,7 @@ export class Connection {
     } catch (error) {
       this.close((error as Error).message);
     }
-    if (this.mode && this.#parser.isInReply) {
+    if (this.isReady && this.#parser.isInReply) {
       this.progressAt = now();
     }
   }
@@ -263,10 +263,8 @@ export class Connection {
     if (this.isClosed) {
       return;
     }
-    if (!this.mode) {
+    if (!this.isReady) {
       this.#onHandshakeReply(reply);
-    } else if (this.mode === "serial") {
-      this.#waiting.get(this.#requests - 1)?.(reply);
     } else if (Array.isArray(reply) && reply[0] === 0 && this.#endpoint.onHosts) {
       this.#endpoint.onHosts(reply[1]);
     } else if (Array.isArray(reply)) {
@@ -278,8 +276,7 @@ export class Connection {
 
   #onHandshakeReply(reply: unknown): void {
     const isOfLogin = this.secret !== undefined && !this.#isLoggedIn;
-    const isSerial = !isOfLogin && hasVerdict(reply, "ERR");
-    if (reply instanceof FencegateError && !isSerial) {
+    if (reply instanceof FencegateError) {
       this.close(reply.message, reply);
     } else if (isOfLogin) {
       this.#isLoggedIn = true;
@@ -287,9 +284,9 @@ export class Connection {
     } else if (this.#isLabelling) {
       this.#isLabelling = false;
     } else {
-      this.mode = isSerial ? "serial" : "multiplexed";
+      this.isReady = true;
       this.stepMs = 0;
-      if (!isSerial && this.#endpoint.onHosts) {
+      if (this.#endpoint.onHosts) {
         // Request 0 gets a reply at each change, so nobody awaits it.
         this.#requests++;
         this.#socket.write(encode(["FG.HOSTS"]));
@@ -304,12 +301,12 @@ export class Connection {
   #noReply(cause: string): FencegateError {
     const { host, port } = this.#endpoint;
     const detail = `No reply from the proxy${this.#schemeAdvice(cause)}: host=${host} port=${port} cause=${cause}`;
-    return this.mode ? new InDoubtError("IN_DOUBT", detail) : new UnreachableError("UNREACHABLE", detail);
+    return this.isReady ? new InDoubtError("IN_DOUBT", detail) : new UnreachableError("UNREACHABLE", detail);
   }
 
   /** Either side closes the connection if only the other uses TLS. */
   #schemeAdvice(cause: string): string {
-    if (this.mode || !this.#isConnected || cause === "timeout") {
+    if (this.isReady || !this.#isConnected || cause === "timeout") {
       return "";
     }
     return this.#endpoint.tls

@@ -75,7 +75,7 @@ export function errorOf(reply: string): FencegateError {
   const [verdict = ""] = reply.split(" ", 1);
   const detail = reply.slice(verdict.length + 1);
   if (verdict === "ERR") {
-    return new FencegateError(verdict, `${detail}. Check that this is a Fencegate proxy, and not an older one.`);
+    return new FencegateError(verdict, `${detail}. Check that this is a Fencegate proxy of version 0.5.0 or later.`);
   }
   if (verdict === "NOAUTH") {
     return new LoginRefusedError(verdict, "The proxy requires a login. Add credentials=FILE to the URL.");

@@ -28,7 +28,7 @@ export class FormerConnection {
 
   /** Returns whether it keeps the connection. */
   offer(connection: Connection): boolean {
-    if (this.#leases === 0 || connection.mode !== "multiplexed" || connection.isClosed) {
+    if (this.#leases === 0 || !connection.isReady || connection.isClosed) {
       return false;
     }
     this.drop();

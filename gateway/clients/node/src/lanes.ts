@@ -5,10 +5,8 @@ import { Limiter } from "./limiter.js";
 /** Records have a connection of their own, so that a large batch or page delays no renewal. */
 export type Channel = "leases" | "data";
 
-const SERIAL_WINDOW = 16;
-
 /** How long the proxy holds a waiting command. A short time shows a silent proxy. */
-export const BLOCK_MS = 2000;
+const BLOCK_MS = 2000;
 /** The shortest block, which goes through the window. With 0, the proxy would not skip a waiter that has died. */
 export const POLL_MS = 1;
 const BLOCK_SPREAD_MS = 50;
@@ -17,8 +15,6 @@ const BLOCK_MAX_MS = 60_000;
 /** A kind of command, with its own limit on those in flight. A burst of one kind therefore starves no other. */
 export class Lane {
   readonly window: Limiter;
-  /** The lower limit for a proxy that needs a connection for each command. */
-  readonly serialWindow = new Limiter(SERIAL_WINDOW);
   /** When an attempt last ended with a verdict. */
   verdictAt = -Infinity;
   /** Why the latest attempt had no verdict, if it had none. */

@@ -1,6 +1,5 @@
 import { clearTimeout } from "node:timers";
 import { Cancellation } from "./cancellation.js";
-import { FencegateError, hasVerdict } from "./errors.js";
 import { Exchange } from "./exchange.js";
 import type { Pool } from "./pool.js";
 import { now, timerAt } from "./runtime.js";
@@ -23,26 +22,10 @@ export function renewalTime(lease: Lease): number {
 
 /** Makes a lease last for a TTL from now, unless it already lasts longer. */
 export async function renew(lease: Lease, exchange: Exchange, ttlMs = lease.ttlMs): Promise<void> {
-  const [remainingMs, ticket] = await sendRenewal(lease, exchange, ttlMs);
+  const option = ttlMs === lease.grantedTtlMs ? [] : ["TTL", ttlMs];
+  const [remainingMs, ticket] = await exchange.send<Renewed>(["FG.RENEW", lease.ticket, ...option]);
   lease.ticket = ticket.toString();
   lease.deadline = Math.max(lease.deadline, exchange.sentAt + Math.min(ttlMs, remainingMs));
-}
-
-async function sendRenewal(lease: Lease, exchange: Exchange, ttlMs: number): Promise<Renewed> {
-  if (ttlMs !== lease.grantedTtlMs) {
-    try {
-      return await exchange.send(["FG.RENEW", lease.ticket, "TTL", ttlMs]);
-    } catch (error) {
-      if (!hasVerdict(error, "MALFORMED")) {
-        throw error;
-      }
-    }
-  }
-  if (ttlMs > lease.grantedTtlMs) {
-    const limit = `This proxy extends a lease by at most its TTL of ${lease.grantedTtlMs} ms`;
-    throw new FencegateError("UNSUPPORTED", `${limit}. Upgrade the proxy, or acquire with a longer TTL.`);
-  }
-  return exchange.send(["FG.RENEW", lease.ticket]);
 }
 
 export interface RenewalListener {

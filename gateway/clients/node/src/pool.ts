@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Connection, type Endpoint } from "./connection.js";
 import { hasVerdict } from "./errors.js";
 import { FormerConnection } from "./former.js";
-import { BLOCK_MS, Lanes } from "./lanes.js";
+import { Lanes } from "./lanes.js";
 import { Login } from "./login.js";
 import { Proxies } from "./proxies.js";
 import { Route } from "./route.js";
@@ -50,9 +50,8 @@ export class Pool {
     return this.#proxies.changes;
   }
 
-  /** At a serial proxy a block is always short, because a heartbeat would wait behind it. */
   nextBlockMs(command: string): number {
-    return this.#route.isSerial ? BLOCK_MS : this.lanes.of(command).nextBlockMs();
+    return this.lanes.of(command).nextBlockMs();
   }
 
   /** Returns the route for a command that starts now. */

@@ -1,6 +1,6 @@
 import type { Cancellation } from "./cancellation.js";
 import { Connection, type Endpoint } from "./connection.js";
-import { FencegateError, hasVerdict, LoginRefusedError, UnreachableError } from "./errors.js";
+import { hasVerdict, LoginRefusedError, UnreachableError } from "./errors.js";
 import type { FormerConnection, RenewalCopy } from "./former.js";
 import type { Channel, Lane } from "./lanes.js";
 import type { Words } from "./resp.js";
@@ -22,16 +22,12 @@ export interface Attempt {
   isProxyAtFault?: boolean;
 }
 
-const IDLE_MAX = 32;
-
 /** A gate's connections to one proxy, until that fails. */
 export class Route {
   /** A route that has failed takes no new commands. */
   hasFailed = false;
 
   readonly #shared = new Map<Channel, Connection>();
-  /** It is set once the proxy has turned out to need a connection for each command. */
-  #idle: Connection[] | undefined;
   #probing: Promise<boolean> | undefined;
 
   /** @param open the open connections of all the gate's routes */
@@ -41,18 +37,14 @@ export class Route {
     private readonly former: FormerConnection,
   ) {}
 
-  get isSerial(): boolean {
-    return this.#idle !== undefined;
-  }
-
   get isConnected(): boolean {
-    return !this.hasFailed && (this.isSerial || [...this.#shared.values()].some(({ mode }) => mode));
+    return !this.hasFailed && [...this.#shared.values()].some(({ isReady }) => isReady);
   }
 
   /** Gives up a route that has not connected, so that its commands are repeated on another. */
   abandon(): void {
     for (const connection of this.#shared.values()) {
-      if (!connection.mode) {
+      if (!connection.isReady) {
         connection.close("timeout");
       }
     }
@@ -61,63 +53,19 @@ export class Route {
 
   send(attempt: Attempt): Promise<unknown> {
     const shared = this.#shared.get(attempt.lane.channel);
-    const isReady = shared?.mode === "multiplexed" && !shared.isClosed;
-    return isReady ? this.#sendOn(shared, attempt) : this.#connectAndSend(attempt);
+    return shared?.isReady && !shared.isClosed ? this.#sendOn(shared, attempt) : this.#connectAndSend(attempt);
   }
 
   async #connectAndSend(attempt: Attempt): Promise<unknown> {
-    if (!this.#idle) {
-      const connection = this.#sharedConnection(attempt.lane.channel);
-      const ready = connection.ready(attempt.handshakeMs);
-      const first = attempt.copy?.race(ready) ?? ready.then(() => undefined);
-      const renewal = await this.#observe(first, connection, attempt);
-      if (renewal) {
-        attempt.sentAt = renewal.sentAt;
-        return renewal.reply;
-      }
-      if (connection.mode === "multiplexed") {
-        return this.#sendOn(connection, attempt);
-      }
-      this.#switchToSerial();
+    const connection = this.#sharedConnection(attempt.lane.channel);
+    const ready = connection.ready(attempt.handshakeMs);
+    const first = attempt.copy?.race(ready) ?? ready.then(() => undefined);
+    const renewal = await this.#observe(first, connection, attempt);
+    if (renewal) {
+      attempt.sentAt = renewal.sentAt;
+      return renewal.reply;
     }
-    if (attempt.isBlocking) {
-      return this.#sendAlone(attempt);
-    }
-    const deadline = now() + attempt.timeoutMs;
-    if (!(await attempt.lane.serialWindow.take(() => deadline, attempt.cancellation))) {
-      throw this.#unsent("earlier commands have no reply");
-    }
-    try {
-      return await this.#sendAlone(attempt);
-    } finally {
-      attempt.lane.serialWindow.give();
-    }
-  }
-
-  #switchToSerial(): void {
-    this.#idle ??= [];
-    for (const [channel, connection] of this.#shared) {
-      if (connection.mode === "serial") {
-        this.#shared.delete(channel);
-        this.#idle.push(connection);
-      }
-    }
-  }
-
-  async #sendAlone(attempt: Attempt): Promise<unknown> {
-    this.#checkUsable();
-    const idle = this.#idle?.pop();
-    const connection = idle && !idle.isClosed ? idle : this.#connect();
-    try {
-      await this.#observe(connection.ready(attempt.handshakeMs), connection, attempt);
-      return await this.#sendOn(connection, attempt);
-    } finally {
-      if (!this.hasFailed && this.#idle && this.#idle.length < IDLE_MAX) {
-        this.#idle.push(connection);
-      } else {
-        connection.drain();
-      }
-    }
+    return this.#sendOn(connection, attempt);
   }
 
   #sendOn(connection: Connection, attempt: Attempt): Promise<unknown> {
@@ -135,23 +83,15 @@ export class Route {
   }
 
   /** Returns whether the proxy responds. */
-  async #probe(late: Connection, timeoutMs: number): Promise<boolean> {
+  async #probe(connection: Connection, timeoutMs: number): Promise<boolean> {
     if (this.hasFailed) {
       return false;
     }
-    // A login needs the servers, which may be slow. Without one, even a refusal shows that the proxy is alive.
-    const anonymous = { ...this.endpoint, login: undefined, onHosts: undefined };
-    const connection = late.mode === "multiplexed" ? late : new Connection(anonymous, () => undefined);
     try {
-      await connection.ready(timeoutMs);
       await connection.send(["PING"], { timeoutMs }, false);
       return true;
     } catch (error) {
       return !hasVerdict(error, "UNREACHABLE", "IN_DOUBT");
-    } finally {
-      if (connection !== late) {
-        connection.drain();
-      }
     }
   }
 
@@ -160,7 +100,7 @@ export class Route {
     try {
       return await step;
     } catch (error) {
-      if (!connection.mode || isFaultOfProxy(error, attempt.words)) {
+      if (!connection.isReady || isFaultOfProxy(error)) {
         attempt.isProxyAtFault = true;
         this.#fail();
       }
@@ -200,30 +140,15 @@ export class Route {
       this.#shared.delete("leases");
     }
     this.hasFailed = true;
-    for (const connection of [...this.#shared.values(), ...(this.#idle ?? [])]) {
+    for (const connection of this.#shared.values()) {
       connection.drain();
     }
   }
-
-  #checkUsable(): void {
-    if (this.hasFailed) {
-      throw this.#unsent("an earlier command has failed");
-    }
-  }
-
-  #unsent(cause: string): FencegateError {
-    const { host, port } = this.endpoint;
-    return new UnreachableError("UNREACHABLE", `The command was not sent: host=${host} port=${port} cause=${cause}`);
-  }
 }
 
-function isFaultOfProxy(error: unknown, [command]: Words): boolean {
-  if (hasVerdict(error, "ERR")) {
-    // The package can do without this command, which an older proxy lacks.
-    return command !== "FG.LASTEND";
-  }
+function isFaultOfProxy(error: unknown): boolean {
   return (
     error instanceof LoginRefusedError ||
-    hasVerdict(error, "IN_DOUBT", "UNREACHABLE", "RECOVERING", "TOO_MANY_CONNECTIONS")
+    hasVerdict(error, "ERR", "IN_DOUBT", "UNREACHABLE", "RECOVERING", "TOO_MANY_CONNECTIONS")
   );
 }

@@ -194,7 +194,7 @@ class Acquirer:
         if delay <= request.minimum_hold / 10:
             return
         last_end = None
-        with suppress(FencegateError):  # A proxy of an earlier release lacks the command.
+        with suppress(FencegateError):  # Without a reply, only the delay decides.
             last_end = yield from Exchange(self._pool).send("FG.LASTEND", lease.ticket)
         if last_end:
             ago_ms, is_exact = last_end

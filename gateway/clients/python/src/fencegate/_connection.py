@@ -26,7 +26,7 @@ class Reply(Event):
 
 
 class Connection:
-    """Runs on the reactor. With a proxy that lacks `FG.MULTIPLEX`, it must get one command at a time."""
+    """Runs on the reactor."""
 
     def __init__(
         self, reactor: Reactor, settings: Settings, address: Address, on_hosts: Callable[[Any], None] | None = None
@@ -34,7 +34,6 @@ class Connection:
         self.settled = Event()  # It is ready, or has failed.
         self.failure: FencegateError | None = None
         self.failed_at = 0.0
-        self.is_multiplexed = False
         self.received_at = monotonic()
         self.backlog_length = 0  # Of the requests without a reply that a slow link may still be carrying.
         self.backlog_moved_at = 0.0
@@ -203,7 +202,7 @@ class Connection:
             self.received_at = monotonic()
 
     def _on_handshake_reply(self, value: Any) -> None:
-        if isinstance(value, FencegateError) and (self._is_logging_in or value.verdict != "ERR"):
+        if isinstance(value, FencegateError):
             self._fail(self._on_login_refused(value) if isinstance(value, LoginRefused) else value)
         elif self._is_logging_in and self._settings.login:
             self._is_logging_in = False
@@ -211,15 +210,14 @@ class Connection:
         elif self._is_labelling:
             self._is_labelling = False
         else:
-            self.is_multiplexed = value == b"OK"
-            if self.is_multiplexed and self._on_hosts:
+            if self._on_hosts:
                 self._next_number = 1  # Request 0 gets a reply at each change, so nobody awaits it.
                 self._write(_HOSTS)
             self.settled.set()
 
     def _on_reply(self, value: Any) -> None:
-        number = None if self.is_multiplexed else self._next_number - 1
-        if self.is_multiplexed and isinstance(value, list):
+        number = None
+        if isinstance(value, list):
             number, value = value
             if number == 0 and self._on_hosts:
                 self._on_hosts(value)

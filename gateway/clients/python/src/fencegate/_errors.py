@@ -86,6 +86,6 @@ _BY_VERDICT = {verdict: kind for kind, verdicts in _CLASSES.items() for verdict 
 def error_of(reply: str) -> FencegateError:
     verdict, _, message = reply.partition(" ")
     if verdict == "ERR":
-        return FencegateError("ERR", f"{message}. Check that this is a Fencegate proxy, and not an older one.")
+        return FencegateError("ERR", f"{message}. Check that this is a Fencegate proxy of version 0.5.0 or later.")
     kind = LimitReached if verdict.startswith("TOO_MANY_") else _BY_VERDICT.get(verdict, FencegateError)
     return kind(verdict, message)

@@ -27,7 +27,7 @@ class FormerConnection:
             self.drop()
 
     def offer(self, connection: Connection) -> None:
-        if self._leases and connection.is_multiplexed and not connection.failure:
+        if self._leases and connection.settled.is_set and not connection.failure:
             self.drop()
             self.connection = connection
 

@@ -8,7 +8,7 @@ from contextlib import suppress
 from time import monotonic
 from typing import Any
 
-from ._errors import FencegateError, InvalidRequest, LockLost
+from ._errors import FencegateError, LockLost
 from ._exchange import Exchange
 from ._native import log
 from ._pool import Pool
@@ -109,18 +109,11 @@ class Lease:
 
     def _send_renewal(self, exchange: Exchange, ttl: float) -> Operation[None]:
         option = () if ttl == self.request.first_ttl else ("TTL", round(ttl * 1000))
-        try:
-            reply = yield from exchange.send("FG.RENEW", self.ticket, *option)
-        except InvalidRequest:
-            if ttl > self.request.first_ttl:
-                message = f"This proxy cannot extend a lock by more than its TTL. Upgrade it: resource={self.name}"
-                raise FencegateError("UNSUPPORTED", message) from None
-            reply = yield from exchange.send("FG.RENEW", self.ticket)
-        remaining_ms, self.ticket = reply
+        remaining_ms, self.ticket = yield from exchange.send("FG.RENEW", self.ticket, *option)
         self.deadline = max(self.deadline, exchange.sent_at + min(ttl, remaining_ms / 1000))
 
     def release(self) -> Operation[None]:
-        """Raises `InvalidRequest` if the servers are too old to keep the rest of the minimum hold time."""
+        """The sequencer keeps the rest of the minimum hold time."""
         limit = min(self.pool.timeout, max(self.ttl, self.deadline - monotonic(), 1))
         exchange = Exchange(self.pool, monotonic() + limit, limit / 3)
         exchange.is_deadline_fixed = False

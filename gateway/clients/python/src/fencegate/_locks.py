@@ -5,7 +5,7 @@ import math
 from time import monotonic
 
 from ._acquirer import Acquirer
-from ._errors import FencegateError, GateClosed, InvalidRequest, LockLost
+from ._errors import FencegateError, GateClosed, LockLost
 from ._lease import Lease
 from ._native import Job, log
 from ._pool import Pool
@@ -121,24 +121,13 @@ class Locks:
         return self._clean_up(self._send_release(lease, self._leases.pop(lease)))
 
     def _send_release(self, lease: Lease, on_ended: Job) -> Operation[None]:
-        is_within_minimum = monotonic() < lease.minimum_end
         try:
             yield from lease.release()
         except FencegateError as error:
-            if is_within_minimum and isinstance(error, InvalidRequest):
-                self._clean_up(self._release_after_minimum(lease, on_ended))
-            else:
-                message = "A lock was not released, and is left to expire: resource=%s cause=%s"
-                log(logging.WARNING, message, lease.name, error)
+            message = "A lock was not released, and is left to expire: resource=%s cause=%s"
+            log(logging.WARNING, message, lease.name, error)
         else:
             on_ended()
-
-    def _release_after_minimum(self, lease: Lease, on_ended: Job) -> Operation[None]:
-        """For servers that cannot delay a release. If the gate closes first, the lease expires."""
-        yield self._closing, lease.minimum_end
-        if not self._closing.is_set:
-            lease.is_loss_seen = True  # It may have expired just now, which is no loss for its former holder.
-            yield from self._send_release(lease, on_ended)
 
     def _clean_up(self, operation: Operation[None]) -> Task:
         """Starts a task that `close` waits for."""

@@ -21,8 +21,6 @@ _BLOCK_SPREAD_MS = 50
 _BLOCK_MAX_MS = 60_000
 
 _ROUND_TRIP_MAX = 1
-_SERIAL_WINDOW = 16
-_SERIAL_IDLE_MAX = 32
 _ATTEMPT_MIN = 0.05
 _IDLE_TIME = 60  # A connection that ends after this much silence was closed for being idle.
 _SLOW_BYTES_PER_SECOND = 64 * 1024
@@ -46,7 +44,6 @@ class Lane(Limiter):
     def __init__(self, purpose: str, window: int) -> None:
         super().__init__(window)
         self.purpose = purpose
-        self.window = window
         self.verdict_at = 0.0
         self.failed_at = 0.0
         self.next_warning_at = 0.0
@@ -61,17 +58,10 @@ class _Proxy:
     def __init__(self, address: Address) -> None:
         self.address = address
         self.shared: dict[str, Connection] = {}
-        self.is_serial = False  # An earlier release needs a connection for each command in flight.
-        self.idle: list[Connection] = []
 
     @property
     def is_connected(self) -> bool:
-        return self.is_serial or any(each.settled.is_set and not each.failure for each in self.shared.values())
-
-    def take(self, purpose: str) -> Connection | None:
-        if self.is_serial:
-            return self.idle.pop() if self.idle else None
-        return self.shared.get(purpose)
+        return any(each.settled.is_set and not each.failure for each in self.shared.values())
 
 
 class Pool:
@@ -103,8 +93,6 @@ class Pool:
         return len(self._proxies.order)
 
     def next_block_ms(self, command: str) -> int:
-        if self._proxy.is_serial:  # A heartbeat would wait behind the command.
-            return BLOCK_MS
         return jitter.randint(BLOCK_MS, min(BLOCK_MS + self.lanes[command].blocked * _BLOCK_SPREAD_MS, _BLOCK_MAX_MS))
 
     def call(
@@ -113,7 +101,6 @@ class Pool:
         """Sends a command once. It raises `InDoubt` if that was sent and has no reply."""
         connection = self._take(lane)
         proxy = self._proxy
-        is_shared = not proxy.is_serial
         connection.users += 1
         try:
             value: Any = None
@@ -124,15 +111,9 @@ class Pool:
             if value is None:
                 if lane.purpose == "leases" and proxy is self._proxy:
                     self.former.drop()
-                lane.limit = lane.window if connection.is_multiplexed else _SERIAL_WINDOW
-                if is_shared and not connection.is_multiplexed:
-                    proxy.is_serial = True
-                    proxy.shared.pop(lane.purpose, None)
-                    if connection.users > 1:  # The repeat goes through the smaller window.
-                        raise Unreachable("UNREACHABLE", connection.describe("the connection is in use"))
                 if block > BLOCK_MS / 1000:
                     connection.long_block_end = max(connection.long_block_end, monotonic() + block + attempt)
-                    if connection.is_multiplexed and not connection.has_heartbeat:
+                    if not connection.has_heartbeat:
                         self._reactor.spawn(self._send_heartbeats(connection))
                 reply = connection.send(request, may_be_large=lane.purpose == "records" and not block)
                 value = yield from _await_reply(connection, reply, attempt, block, deadline)
@@ -167,7 +148,7 @@ class Pool:
 
     def _take(self, lane: Lane) -> Connection:
         proxy = self._proxy
-        connection = proxy.take(lane.purpose)
+        connection = proxy.shared.get(lane.purpose)
         if connection and not connection.failure:
             # Callers that always give up early never reach a timeout.
             if monotonic() < connection.long_block_end or not self._is_silent(connection):
@@ -177,20 +158,14 @@ class Pool:
         if any(_was_dropped(other) for other in (connection, *proxy.shared.values()) if other):
             self._leave(proxy)
         connection = Connection(self._reactor, self._settings, self._proxy.address, self._proxies.on_hosts)
-        if not self._proxy.is_serial:
-            self._proxy.shared[lane.purpose] = connection
+        self._proxy.shared[lane.purpose] = connection
         return connection
 
     def _is_silent(self, connection: Connection) -> bool:
         return connection.silence() >= self.timeout / 3 + BLOCK_MS / 1000 + _sending_time(connection)
 
     def _give_back(self, proxy: _Proxy, lane: Lane, connection: Connection) -> None:
-        if connection.users or connection in (proxy.shared.get(lane.purpose), self.former.connection):
-            return
-        is_reusable = connection.settled.is_set and not (connection.failure or connection.is_busy)
-        if is_reusable and proxy is self._proxy and len(proxy.idle) < _SERIAL_IDLE_MAX:
-            proxy.idle.append(connection)
-        else:
+        if not connection.users and connection not in (proxy.shared.get(lane.purpose), self.former.connection):
             connection.close()
 
     def _leave(self, proxy: _Proxy) -> None:
@@ -205,7 +180,7 @@ class Pool:
         proxy, self._proxy = self._proxy, _Proxy(self._proxies.current)
         if leases := proxy.shared.get("leases"):
             self.former.offer(leases)
-        for connection in (*proxy.shared.values(), *proxy.idle):
+        for connection in proxy.shared.values():
             if not connection.users and connection is not self.former.connection:
                 connection.close()
         proxy.shared.clear()
@@ -284,10 +259,9 @@ def _await_reply(connection: Connection, reply: Reply, attempt: float, block: fl
     yield reply, end - extension / 4
     if extension and not reply.is_set:
         probed_at = monotonic()
-        if connection.is_multiplexed:
-            connection.probe()
+        connection.probe()
         yield reply, probed_at + extension / 4
-        if connection.received_at > probed_at or not connection.is_multiplexed:
+        if connection.received_at > probed_at:
             yield reply, end + extension
     while not reply.is_set and is_behind_backlog and monotonic() < connection.backlog_moved_at + _SENDING_TIME_MAX:
         yield reply, connection.backlog_moved_at + _SENDING_TIME_MAX
