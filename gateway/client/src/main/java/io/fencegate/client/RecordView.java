@@ -70,11 +70,6 @@ public final class RecordView {
         return record.has(RecordFlags.CHUNK_FIRST);
     }
 
-    /** {@return whether the record is the last chunk of a snapshot; an unfinished snapshot has none} */
-    public boolean isSnapshotEnd() {
-        return record.has(RecordFlags.CHUNK_LAST);
-    }
-
     /** {@return a view of exactly the payload bytes, verified against their CRC} */
     public DirectBuffer payload() {
         payload.wrap(record.buffer(), record.payloadOffset(), record.payloadLength());

@@ -64,6 +64,23 @@ class FencedWriterTest {
     }
 
     @Test
+    void aGatewayFromBefore050IsRefusedByName() {
+        gateway.preambleRefusals.set(Integer.MAX_VALUE);
+        for (final Executable call :
+                List.<Executable>of(() -> client.open(grant(client, FIRST)), () -> successor.read("orders"))) {
+            final String message = assertThrows(RefusedException.class, call).getMessage();
+            assertTrue(message.contains("older than 0.5.0"), message);
+        }
+    }
+
+    /** A gateway that has just restarted refuses a request in the same way. */
+    @Test
+    void oneRefusalAsUnknownCostsOnlyTheSession() {
+        gateway.preambleRefusals.set(1);
+        assertEquals(1, client.open(grant(client, FIRST)).write(bytes("one")).sequence());
+    }
+
+    @Test
     void writesAreNumberedAndTheLastOneIsRead() {
         final FencedWriter writer = client.open(grant(client, FIRST));
         assertEquals(0, writer.opened().lastToken());

@@ -41,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Offers and polls: many writes under way, what becomes of each, and no garbage. */
 @Tag("system")
-@Tag("jdk")
 class PipeliningTest {
     private static final long FIRST = Token.of(1, 5);
     private static final long SECOND = Token.of(1, 6);

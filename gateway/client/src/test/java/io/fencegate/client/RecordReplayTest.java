@@ -220,17 +220,6 @@ class RecordReplayTest {
     }
 
     @Test
-    void aFollowerDoesWithoutProgressReportsAtAnOlderGateway() {
-        replay = client.replay(ReplayRange.of("orders").followingFromLast());
-        // It refuses offsets, and then progress reports.
-        gateway.script.add(List.of(ended(Verdict.MALFORMED)));
-        gateway.script.add(List.of(ended(Verdict.MALFORMED)));
-        gateway.script.add(List.of(begun(JOURNAL, 1), record(1)));
-        readUntil(1);
-        assertEquals(List.of(Long.MAX_VALUE, Long.MAX_VALUE, 0L), gateway.asked);
-    }
-
-    @Test
     void offsetsCountUpFromTheOneSentAndMissingHistoryIsRemembered() {
         gateway.script.add(List.of(begun(JOURNAL, 1), ScriptedReplays.offset(-1, true), record(1)));
         gateway.script.add(List.of(

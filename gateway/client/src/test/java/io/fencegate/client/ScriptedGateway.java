@@ -52,6 +52,10 @@ final class ScriptedGateway implements Agent, AutoCloseable {
     final AtomicReference<Verdict> nextOpenRefusal = new AtomicReference<>();
     final AtomicReference<Verdict> nextWriteRefusal = new AtomicReference<>();
     final AtomicReference<byte[]> garbageBeforeNextAnswer = new AtomicReference<>();
+
+    /** How many sessions get their {@code UseOffsets} refused as unknown. */
+    final AtomicInteger preambleRefusals = new AtomicInteger();
+
     final AtomicInteger hellos = new AtomicInteger();
     final AtomicInteger opens = new AtomicInteger();
     final AtomicInteger keepAlives = new AtomicInteger();
@@ -209,8 +213,9 @@ final class ScriptedGateway implements Agent, AutoCloseable {
         }
         header.wrap(buffer, offset);
         if (header.templateId() == IdentifyDecoder.TEMPLATE_ID || header.templateId() == WireTemplates.USE_OFFSETS) {
-            // Refused as by the first release, which must not disturb any call.
-            session.requestRefused(0, header.templateId(), Verdict.MALFORMED);
+            if (header.templateId() == WireTemplates.USE_OFFSETS && preambleRefusals.getAndDecrement() > 0) {
+                session.requestRefused(0, header.templateId(), Verdict.MALFORMED);
+            }
             return;
         }
         final byte[] garbage = garbageBeforeNextAnswer.getAndSet(null);

@@ -150,7 +150,7 @@ final class ScriptedSequencer implements ClusteredService, AutoCloseable {
         message.getBytes(offset, bytes);
         final UnsafeBuffer command = new UnsafeBuffer(bytes);
         if (header.templateId() == IdentifyDecoder.TEMPLATE_ID || header.templateId() == DetachDecoder.TEMPLATE_ID) {
-            // Refused as by the first release, which must not disturb any call.
+            // These have no caller, so a refusal must not disturb any call.
             send(session, command, List.of(SequencerResponses.refused(LeaseVerdict.MALFORMED, LeaseEnd.UNKNOWN)));
             return;
         }

@@ -35,7 +35,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Host names that the JDK's TLS refuses: those with an underscore or a final dot. */
-@Tag("jdk")
 class HostNameTest {
     @ParameterizedTest
     @CsvSource({

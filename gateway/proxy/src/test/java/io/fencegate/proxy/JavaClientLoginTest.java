@@ -39,7 +39,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whom a Java client and a proxy accept, on servers that require logins. */
-@Tag("jdk")
 class JavaClientLoginTest {
     private static final String SECRET = "correct-horse-battery";
     private static final String ALICE = "alice:" + SECRET + "@";

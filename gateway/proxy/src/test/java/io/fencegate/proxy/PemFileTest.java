@@ -35,7 +35,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The TLS files of clients and proxies, as tools and people write them. */
-@Tag("jdk")
 class PemFileTest {
     private static final Instant TOMORROW = Instant.now().plus(Duration.ofDays(1));
 

@@ -17,7 +17,6 @@ import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.LogState;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.semaphore.SemaphoreNames;
-import io.fencegate.client.unload.RecordMethodCache;
 import io.fencegate.core.grant.ResourceName;
 import java.time.Duration;
 import java.util.Collection;
@@ -536,7 +535,6 @@ public final class FencegateConnection implements AutoCloseable {
         participants.close();
         loop.close();
         warmUp.awaitEnd();
-        RecordMethodCache.evict();
         locks.throwUnseenFailure();
     }
 

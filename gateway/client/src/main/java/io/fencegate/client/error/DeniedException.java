@@ -24,18 +24,6 @@ public final class DeniedException extends LeaseRefusedException {
      * @param holderToken the holder's token
      * @param holder the holder's client ID
      * @param remainingMs the time left on the lease, in milliseconds of log time
-     */
-    public DeniedException(final String resource, final long holderToken, final long holder, final long remainingMs) {
-        this(resource, holderToken, holder, remainingMs, HolderIdentity.UNKNOWN);
-    }
-
-    /**
-     * Creates the exception with the current holder's identity.
-     *
-     * @param resource the resource name
-     * @param holderToken the holder's token
-     * @param holder the holder's client ID
-     * @param remainingMs the time left on the lease, in milliseconds of log time
      * @param identity the current holder's label and principal
      */
     public DeniedException(

@@ -16,16 +16,6 @@ public final class WaitTimedOutException extends LeaseRefusedException {
      *
      * @param resource the resource name
      * @param currentToken the current holder's token, or 0 if none or unknown
-     */
-    public WaitTimedOutException(final String resource, final long currentToken) {
-        this(resource, currentToken, 0, HolderIdentity.UNKNOWN);
-    }
-
-    /**
-     * Creates the exception with the current holder's identity.
-     *
-     * @param resource the resource name
-     * @param currentToken the current holder's token, or 0 if none or unknown
      * @param holder the current holder's client ID, or 0 if none or unknown
      * @param identity the current holder's label and principal
      */

@@ -69,6 +69,9 @@ public final class GatewayLink implements AutoCloseable {
     private GatewayWentBackException wentBack;
     private boolean isWentBackUnreported;
     private Verdict helloRefusal;
+
+    /** The gateway that ended the last session by refusing a request as unknown, or null. */
+    private GatewayIdentity suspectedOld;
     private boolean isRefusalTolerated;
     private String lossReason = "";
     private long sessionCount;
@@ -349,7 +352,7 @@ public final class GatewayLink implements AutoCloseable {
         final int workCount = session.poll(timer.realNs());
         if (session.isLost()) {
             lossReason = session.lossReason();
-            if (session.hasServed()) {
+            if (!refuseIfOld() && session.hasServed()) {
                 backoff.onSuccess();
             } else {
                 backoff.onFailure(nowNs);
@@ -465,7 +468,23 @@ public final class GatewayLink implements AutoCloseable {
         known = found;
     }
 
+    /**
+     * Gives up on a gateway from before 0.5.0, when its session is lost. One that has restarted also refuses the requests of
+     * an earlier session as malformed, so it takes two refusals by the same generation.
+     */
+    private boolean refuseIfOld() {
+        final GatewayIdentity previous = suspectedOld;
+        suspectedOld = session.hasUnknownRequest() ? session.identity() : null;
+        final boolean isOld = suspectedOld != null && suspectedOld.equals(previous);
+        if (isOld) {
+            helloRefusal = Verdict.UNSUPPORTED;
+            isRefusalTolerated = false;
+        }
+        return isOld;
+    }
+
     private void drop(final long nowNs) {
+        refuseIfOld();
         if (session.refusal() != null) {
             helloRefusal = session.refusal();
             isRefusalTolerated = address.toleratesRefusal(helloRefusal);
@@ -545,7 +564,7 @@ public final class GatewayLink implements AutoCloseable {
 
     /** Whether retrying cannot help. The current calls fail, and a later call connects again. */
     private boolean isRefusalFinal() {
-        return LeaderSearch.isFinal(helloRefusal) && !isRefusalTolerated;
+        return (helloRefusal == Verdict.UNSUPPORTED || LeaderSearch.isFinal(helloRefusal)) && !isRefusalTolerated;
     }
 
     /** Returns the longest payload in bytes, as of the last session. */

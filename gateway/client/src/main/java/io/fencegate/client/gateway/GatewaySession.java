@@ -65,18 +65,14 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private GatewayReply reply;
     private Verdict refusal;
     private String lossReason = "";
-    private boolean isCloseSupported = true;
-    private boolean isPendingWriteSupported = true;
-    private boolean isOpenAndWriteSupported = true;
-    private boolean isWriteRunSupported;
+    private boolean hasAskedForRuns;
+    private boolean hasReceivedRun;
+    private boolean hasUnknownRequest;
     private boolean mayDelayWrites;
     private boolean hasStartedLogin;
 
     /** Null until the first read. */
     private ReadPipeline reads;
-
-    /** The number of responses by which any refusal of {@code UseWriteRuns} has arrived, or 0 until that is sent. */
-    private long responsesAfterUseWriteRuns;
 
     private record Close(int handle, long token) {}
 
@@ -194,7 +190,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return 1;
     }
 
-    /** Sends the messages that precede all requests. They get no response, except a refusal from an old gateway. */
+    /** Sends the messages that precede all requests. They get no response. */
     private int sendPreamble() {
         isIdentifyDue = isIdentifyDue && !onOffered(publisher.identify(clientId, label));
         isUseOffsetsDue = isIdentifyDue || !onOffered(publisher.useOffsets());
@@ -212,10 +208,10 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             final int length) {
         connection.allowDelay(mayDelayWrites);
         final boolean isPipelined = pending >= PIPELINE_PENDING_MIN;
-        if (isPipelined && responsesAfterUseWriteRuns == 0) {
-            offerUseWriteRuns();
+        if (isPipelined && !hasAskedForRuns) {
+            hasAskedForRuns = hasCapacity() && onOffered(publisher.useWriteRuns());
         }
-        final boolean isTaken = isPipelined && mayDelayWrites && isWriteRunSupported && runs.isShort(length)
+        final boolean isTaken = isPipelined && mayDelayWrites && hasReceivedRun && runs.isShort(length)
                 ? hasResponseSlot() && runs.tryAdd(handle, token, sequence, payloadCrc, buffer, offset, length)
                 : hasCapacity()
                         && onOffered(publisher.write(handle, token, sequence, payloadCrc, buffer, offset, length));
@@ -223,13 +219,6 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             pending++;
         }
         return isTaken;
-    }
-
-    /** Only a session that pipelines asks, because an earlier release counts the message as malformed. */
-    private void offerUseWriteRuns() {
-        if (hasCapacity() && onOffered(publisher.useWriteRuns())) {
-            responsesAfterUseWriteRuns = responses + pending + 1;
-        }
     }
 
     @Override
@@ -266,7 +255,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
 
     @Override
     public boolean canWriteWithOpen(final int packedLength) {
-        return isOpenAndWriteSupported && isActive() && publisher.fitsWithOpen(packedLength);
+        return isActive() && publisher.fitsWithOpen(packedLength);
     }
 
     @Override
@@ -291,11 +280,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
 
     /** Lets the gateway journal what a fenced writer was about to write. Returns false if that must be tried again. */
     private boolean describePendingWrite(final WriterSession writer) {
-        // An old gateway's refusals of this message and of the preamble take response slots.
-        final boolean isDue = isPendingWriteSupported
-                && writer.window().unsent() > 0
-                && !(writer.window().unsentRequest() instanceof Trim)
-                && pending + preambleSlots() + 1 < responsesPendingMax;
+        final boolean isDue = writer.window().unsent() > 0 && !(writer.window().unsentRequest() instanceof Trim);
         return !isDue || onOffered(publisher.pendingWrite(writer.grant().token(), writer.window()));
     }
 
@@ -322,17 +307,6 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return hasCapacity() && onReadOffered(publisher.read(correlationId + 1, resource));
     }
 
-    /**
-     * Sends a read of a writer's resource. It reads by name, because a fenced writer's handle may have been reused.
-     *
-     * @return false if nothing was sent
-     * @deprecated use {@link #offerRead(String)}
-     */
-    @Deprecated
-    public boolean offerRead(final WriterSession writer) {
-        return offerRead(writer.grant().resource());
-    }
-
     /** Notifies the gateway, as soon as there is room, that a closed writer's fence is no longer in use. */
     public void onClosed(final WriterSession writer) {
         final int handle = dropRoute(writer);
@@ -351,7 +325,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     }
 
     private void close(final int handle, final long token) {
-        if (isCloseSupported && isActive() && !(flushCloses() && onOffered(publisher.close(handle, token)))) {
+        if (isActive() && !(flushCloses() && onOffered(publisher.close(handle, token)))) {
             closes.add(new Close(handle, token));
         }
     }
@@ -389,19 +363,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return state == GatewaySessionState.ACTIVE
                 && !isUseOffsetsDue
                 && !appends.isIncomplete()
-                && pending < Math.max(1, responsesPendingMax - preambleSlots());
-    }
-
-    /**
-     * Until a later request has its response, an old gateway's refusals of the preamble and of {@code UseWriteRuns} may
-     * occupy response slots.
-     */
-    private int preambleSlots() {
-        final int slots = responses < responsesAfterUseWriteRuns ? 1 : 0;
-        if (hasServed()) {
-            return slots;
-        }
-        return slots + (label.isEmpty() ? 1 : 2);
+                && pending < responsesPendingMax;
     }
 
     private boolean onOffered(final long position) {
@@ -487,6 +449,11 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     /** Keeps why the previous session was lost, for the writers that notice the loss only in this one. */
     void inheritLossReason(final String reason) {
         lossReason = reason;
+    }
+
+    /** Whether the session was lost because the gateway has refused a request as if it did not know it. */
+    boolean hasUnknownRequest() {
+        return hasUnknownRequest;
     }
 
     boolean isNotLeading() {
@@ -641,7 +608,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                 lose("unexpected=WriteRunAccepted handle=" + handle + " count=" + count);
                 return;
             }
-            isWriteRunSupported = true;
+            hasReceivedRun = true;
             for (int i = 0; i < count && !isLost(); i++) {
                 onWriteAccepted(handle, token, sequence + i, Verdict.ACCEPTED, generation, position + i);
             }
@@ -703,29 +670,12 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
 
         @Override
         public void onRequestRefused(final long id, final int templateId, final Verdict verdict) {
-            if (templateId == WireTemplates.OPEN_AND_WRITE && !writerByOpen.isEmpty()) {
-                onOpenAndWriteUnknown();
-                return;
-            }
-            if (templateId == WireTemplates.PENDING_WRITE) {
-                isPendingWriteSupported = false;
-                return;
-            }
-            if (templateId == WireTemplates.CLOSE) {
-                // The first release does not know Close, and reclaims nothing.
-                isCloseSupported = false;
-                return;
-            }
-            if (templateId == IdentifyEncoder.TEMPLATE_ID
-                    || templateId == WireTemplates.PIN
-                    || templateId == WireTemplates.USE_OFFSETS
-                    || templateId == WireTemplates.USE_WRITE_RUNS) {
-                // Earlier releases do not know these, which are not counted as pending.
-                return;
-            }
-            if (state == GatewaySessionState.ACTIVE) {
+            if (state == GatewaySessionState.ACTIVE && verdict == Verdict.MALFORMED && isAddedLater(templateId)) {
+                hasUnknownRequest = true;
+                lose("unknown=request templateId=" + templateId);
+            } else if (state == GatewaySessionState.ACTIVE) {
                 onResponse();
-                if (id == readId || id != 0 && id < readId && WireTemplates.isRead(templateId)) {
+                if (id != 0 && (id == readId || id < readId && WireTemplates.isRead(templateId))) {
                     onReadReply(id, GatewayReply.refused(verdict));
                 } else {
                     lose("unexpected=RequestRefused templateId=" + templateId + " verdict=" + verdict);
@@ -747,13 +697,12 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             lose("unreadable=answer " + details);
         }
 
-        /**
-         * An earlier release has refused the request without its ID. Responses keep their order, so it is the oldest
-         * pending open. A transient refusal makes its writer open again, now without the write.
-         */
-        private void onOpenAndWriteUnknown() {
-            isOpenAndWriteSupported = false;
-            onOpenRefused(Collections.min(writerByOpen.keySet()), Verdict.OVERLOADED, 0, 0, 0);
+        /** Whether some release before 0.5.0 does not know a request. */
+        private static boolean isAddedLater(final int templateId) {
+            return templateId == WireTemplates.IDENTIFY
+                    || templateId == WireTemplates.USE_OFFSETS
+                    || templateId == WireTemplates.USE_WRITE_RUNS
+                    || templateId == WireTemplates.OPEN_AND_WRITE;
         }
 
         private boolean isOpening(final long token) {

@@ -38,17 +38,6 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
         machine.keepShared(lease.grant(), lease.remainingMs(), lease.firstSentNs(), System.nanoTime());
     }
 
-    /**
-     * Internal: advances this operation once.
-     *
-     * @deprecated polling the client does this
-     */
-    @Deprecated
-    @Override
-    public int work(final long realNs, final long nowNs) {
-        return machine.work();
-    }
-
     /** Internal: whether this operation has ended. */
     @Override
     public boolean isOver() {

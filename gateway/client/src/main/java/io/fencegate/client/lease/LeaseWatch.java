@@ -23,17 +23,6 @@ public final class LeaseWatch implements LeaseTask, AutoCloseable {
         handles.engine().session().add(session);
     }
 
-    /**
-     * Internal: advances this operation once.
-     *
-     * @deprecated polling the client does this
-     */
-    @Deprecated
-    @Override
-    public int work(final long realNs, final long nowNs) {
-        return deliver();
-    }
-
     /** Subscribes if that is due, and calls the listener for each event. Returns the work count. */
     int deliver() {
         int workCount = 0;

@@ -31,17 +31,6 @@ public final class PendingLease implements LeaseTask {
         }
     }
 
-    /**
-     * Internal: advances this operation once.
-     *
-     * @deprecated polling the client does this
-     */
-    @Deprecated
-    @Override
-    public int work(final long realNs, final long nowNs) {
-        return machine.work();
-    }
-
     /** Internal: whether this operation has ended. */
     @Override
     public boolean isOver() {

@@ -8,10 +8,9 @@ import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.util.Optional;
 
-/** Asks for one lease. Below feature level 7 its age is unknown. */
+/** Asks for one lease. */
 public final class HolderQuery implements LeaseQuery<Optional<InspectedLease>> {
     private final String name;
-    private boolean hasAges = true;
 
     /** Takes a valid name. */
     public HolderQuery(final String name) {
@@ -26,16 +25,12 @@ public final class HolderQuery implements LeaseQuery<Optional<InspectedLease>> {
     /** A name sorts before all others of which it is the prefix. */
     @Override
     public LeaseCommand command(final long clientId, final long requestId) {
-        return hasAges
-                ? LeaseCommand.inspect(clientId, requestId, name, "", 1)
-                : LeaseCommand.describe(clientId, requestId, name);
+        return LeaseCommand.inspect(clientId, requestId, name, "", 1);
     }
 
     @Override
     public boolean continuesAfter(final LeaseResponse response) {
-        final boolean fallsBack = hasAges && response.verdict() == LeaseVerdict.MALFORMED;
-        hasAges &= !fallsBack;
-        return fallsBack;
+        return false;
     }
 
     @Override
@@ -43,12 +38,6 @@ public final class HolderQuery implements LeaseQuery<Optional<InspectedLease>> {
         if (last.verdict() != null) {
             throw Refusals.of(name, 0, last);
         }
-        return hasAges
-                ? last.inspected().stream()
-                        .filter(lease -> lease.state().resource().equals(name))
-                        .findFirst()
-                : Optional.of(last.state())
-                        .filter(LeaseState::isHeld)
-                        .map(state -> new InspectedLease(state, InspectedLease.AGE_UNKNOWN));
+        return last.inspected().stream().filter(lease -> lease.state().resource().equals(name)).findFirst();
     }
 }

@@ -10,13 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Lists leases in name order. Below feature level 7 their ages are unknown. */
+/** Lists leases in name order. */
 public final class ListQuery implements LeaseQuery<List<LeaseInfo>> {
     private final List<LeaseInfo> leases = new ArrayList<>();
     private final String prefix;
     private final int limit;
     private String after;
-    private boolean hasAges = true;
 
     /** The prefix and the name to start after are valid names or empty, and the limit is positive. */
     public ListQuery(final String prefix, final String after, final int limit) {
@@ -32,19 +31,12 @@ public final class ListQuery implements LeaseQuery<List<LeaseInfo>> {
 
     @Override
     public LeaseCommand command(final long clientId, final long requestId) {
-        return hasAges
-                ? LeaseCommand.inspect(clientId, requestId, prefix, after, limit - leases.size())
-                : LeaseCommand.list(clientId, requestId, prefix, after);
+        return LeaseCommand.inspect(clientId, requestId, prefix, after, limit - leases.size());
     }
 
     @Override
     public boolean continuesAfter(final LeaseResponse response) {
-        if (hasAges && response.verdict() == LeaseVerdict.MALFORMED) {
-            hasAges = false;
-            return true;
-        }
         response.inspected().forEach(lease -> leases.add(lease.info()));
-        response.page().stream().limit(limit - leases.size()).forEach(lease -> leases.add(withoutAge(lease)));
         after = response.pageLast();
         return after != null && leases.size() < limit;
     }
@@ -55,16 +47,5 @@ public final class ListQuery implements LeaseQuery<List<LeaseInfo>> {
             throw Refusals.of(prefix, 0, last);
         }
         return List.copyOf(leases);
-    }
-
-    private static LeaseInfo withoutAge(final HeldLease lease) {
-        return new LeaseInfo(
-                lease.resource(),
-                lease.token(),
-                lease.holder(),
-                lease.identity(),
-                OptionalLong.empty(),
-                lease.remainingMs(),
-                lease.waiters());
     }
 }

@@ -4,8 +4,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides when a client probes its proxy, and when the proxy counts as dead. A probe is due when a request has got no
- * response, or when nothing else was sent for long. A proxy of an earlier release ignores probes, but sends often enough
- * by itself. Not thread-safe.
+ * response, or when nothing else was sent for long. Not thread-safe.
  */
 final class Heartbeats {
     /** The time for a response, before a probe asks whether the proxy is there. */

@@ -68,8 +68,6 @@ public final class RecordReplay implements AutoCloseable {
     private LeaderFinder finder;
 
     private GatewayPlace address;
-    private short followingMode = ReplayModes.FOLLOWING_WITH_PROGRESS;
-    private boolean asksForOffsets = true;
 
     /** The first retained position, while the replay resumes there because its own start was trimmed; otherwise 0. */
     private long retainedFrom;
@@ -196,7 +194,7 @@ public final class RecordReplay implements AutoCloseable {
 
     /**
      * Reports whether a replay from the oldest retained record lacks earlier ones, because retention has removed them.
-     * It is known before the first record is delivered. A gateway of an earlier release never reports it.
+     * It is known before the first record is delivered.
      *
      * @return true if the delivered history is known to be incomplete
      */
@@ -331,8 +329,8 @@ public final class RecordReplay implements AutoCloseable {
             isResuming = last.position() > 0 && !isLastTrimmed && retainedFrom == 0;
             final ReplayRange remaining = remainingRange();
             positionRequested = remaining.position();
-            final int mode = (remaining.isFollowing() ? followingMode : ReplayModes.UP_TO_NOW)
-                    | (asksForOffsets ? ReplayModes.WITH_OFFSETS : 0);
+            final int mode = (remaining.isFollowing() ? ReplayModes.FOLLOWING_WITH_PROGRESS : ReplayModes.UP_TO_NOW)
+                    | ReplayModes.WITH_OFFSETS;
             session = new ReplaySession(channels, context.clientId(), remaining, (short) mode, responseHandler);
             silence.reset();
             startRetry.next(nowNs);
@@ -361,7 +359,7 @@ public final class RecordReplay implements AutoCloseable {
             // Unlike position 0, this makes the gateway report what retention has removed meanwhile.
             return range.withPosition(1);
         }
-        return range.startsAtLast() && followingMode == ReplayModes.FOLLOWING ? range.withPosition(0) : range;
+        return range;
     }
 
     private void drop(final long nowNs) {
@@ -501,17 +499,7 @@ public final class RecordReplay implements AutoCloseable {
                 session.markLost("ended=catchingUp");
             } else if (verdict == Verdict.FOUND) {
                 isDone = true;
-            } else if (verdict == Verdict.MALFORMED && asksForOffsets) {
-                // A gateway of an earlier release sends no offsets.
-                asksForOffsets = false;
-                session.markLost("refused=replay verdict=" + verdict);
-            } else if (verdict == Verdict.MALFORMED && range.isFollowing() && followingMode != ReplayModes.FOLLOWING) {
-                // A gateway of the first release sends no progress reports either.
-                followingMode = ReplayModes.FOLLOWING;
-                session.markLost("refused=replay verdict=" + verdict);
-            } else if (verdict == Verdict.TRIMMED
-                    && followingMode != ReplayModes.FOLLOWING
-                    && mayResumeAt(positionFirst)) {
+            } else if (verdict == Verdict.TRIMMED && mayResumeAt(positionFirst)) {
                 retainedFrom = positionFirst;
                 isCatchingUp = false;
                 session.markLost("refused=replay verdict=" + verdict);

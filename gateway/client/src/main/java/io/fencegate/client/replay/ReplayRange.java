@@ -82,8 +82,7 @@ public record ReplayRange(String resource, long position, long token, long seque
 
     /**
      * Follows from the resource's current value: the record that a read would return, and every later one. If the
-     * resource is deleted or was never written, it starts with the next record. A gateway of an earlier release starts
-     * at the oldest retained record instead.
+     * resource is deleted or was never written, it starts with the next record.
      *
      * @return a following range with that start
      */

@@ -65,7 +65,7 @@ public final class ReplayedRecord {
 
     /**
      * Returns the record's number in its resource. A deletion has none. It may also be unknown for a record that
-     * precedes a deletion or the resource's first offset, and is unknown with a gateway of an earlier release.
+     * precedes a deletion or the resource's first offset, and is unknown while the gateway has no offsets.
      *
      * @return the offset, from 0; or -1
      */

@@ -75,25 +75,6 @@ class WriteRunSessionTest {
     }
 
     @Test
-    void anEarlierGatewaysRefusalKeepsItsSlotUntilALaterResponse() {
-        write(PENDING_MAX + 40, 1);
-        assertEquals(PENDING_MAX - 1, window.inFlight());
-        for (int sequence = 1; sequence <= 32; sequence++) {
-            acceptOne(sequence);
-        }
-        respond(new RequestRefusedEncoder()
-                .wrapAndApplyHeader(response, 0, header)
-                .correlationId(0)
-                .templateId(WireTemplates.USE_WRITE_RUNS)
-                .verdict((short) Verdict.MALFORMED.code())
-                .limit());
-        acceptOne(33);
-        writer.work(0, session);
-        assertEquals(PENDING_MAX, window.inFlight());
-        assertTrue(channel.take().stream().noneMatch(request -> request.startsWith("WriteRun")));
-    }
-
-    @Test
     void eachWriteOfAnAcceptedRunGetsItsPosition() {
         write(40, 1);
         acceptRun(1, 3);

@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Locks and writes against real servers. */
-@Tag("jdk")
 @Tag("distant")
 @ExtendWith(FencegateExtension.class)
 class FencedLockTest {

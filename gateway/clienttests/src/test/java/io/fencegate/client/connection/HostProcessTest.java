@@ -73,10 +73,8 @@ class HostProcessTest {
                 "-Dsun.net.inetaddr.negative.ttl=0");
     }
 
-    /** The JDK's method handles cache a record's type: strongly on JDK 17, and later softly, which is no leak. */
+    /** The JDK's method handles cache a record's type softly, which is no leak. */
     @Test
-    @Tag("jdk")
-    @Tag("jdk17")
     void aClosedConnectionFreesItsClassLoader(final EmbeddedFencegate kit) throws Exception {
         run(Unloading.class, kit.udpUrl(), "-XX:SoftRefLRUPolicyMSPerMB=0");
     }

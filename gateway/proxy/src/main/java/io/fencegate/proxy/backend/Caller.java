@@ -64,7 +64,7 @@ public interface Caller {
      */
     void release(String ticket, long delayMs, Result<Void> result);
 
-    /** Asks when the lease before a ticket's ended. The value is null below feature level 5. */
+    /** Asks when the lease before a ticket's ended. */
     void lastEnd(String ticket, Result<LastEnd> result);
 
     /**

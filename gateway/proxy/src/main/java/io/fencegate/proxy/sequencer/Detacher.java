@@ -14,18 +14,12 @@ import org.agrona.DirectBuffer;
 
 /**
  * Sends {@code Detach} for a client that has left a wait or a watch behind, so that the sequencer skips the wait and
- * ends the watch. Below feature level 7, only the end of the session has that effect.
+ * ends the watch.
  */
 final class Detacher {
     static final long REPEAT_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Below level 7, the sequencer keeps a route for each client of a session, and has only so many. */
-    private static final int CLOSED_STREAMS_MAX = 256;
-
-    /** A new session loses the responses in flight, so slow commits need time between two. */
-    static final long SESSION_MIN_NS = TimeUnit.SECONDS.toNanos(5);
-
-    /** Detaching it asks for the feature level, and makes the leader queue the session's responses. */
+    /** Detaching it makes the leader queue the session's responses. */
     private static final long NO_CLIENT = 0;
 
     private static final int IN_FLIGHT_MAX = 256;
@@ -42,13 +36,10 @@ final class Detacher {
     private final Map<Long, Long> inFlight = new LinkedHashMap<>();
 
     private final long requestId = ThreadLocalRandom.current().nextLong() | 1;
-    private long sessionStartNs;
-    private long closedStreams;
     private long queryPauseNs;
     private long queryDueNs;
     private boolean isQueryAnswered;
-    private boolean isSupported;
-    private boolean hasFailed;
+    private boolean isConfirmed;
 
     void onSubscribed(final long clientId) {
         subscriptions.merge(clientId, 1, Integer::sum);
@@ -68,10 +59,6 @@ final class Detacher {
         }
     }
 
-    void onStreamClosed() {
-        closedStreams++;
-    }
-
     void onNewEpoch(final long nowNs) {
         unsent.addAll(inFlight.keySet());
         inFlight.clear();
@@ -81,20 +68,17 @@ final class Detacher {
     }
 
     /** The end of the previous session has detached all of its clients. */
-    void onNewSession(final long nowNs) {
-        sessionStartNs = nowNs;
+    void onNewSession() {
         deferred.clear();
         unsent.clear();
         inFlight.clear();
-        closedStreams = 0;
-        hasFailed = false;
     }
 
     /** Sends the commands that are due, and returns their number. */
     int send(final CommandSink sink, final long nowNs) {
         int count = 0;
         if (!isQueryAnswered && nowNs >= queryDueNs && trySend(sink, NO_CLIENT)) {
-            // The sequencer counts each refusal, so an older one is asked less and less often.
+            // The sequencer counts each refusal, so it is asked less and less often.
             queryDueNs = nowNs + queryPauseNs;
             queryPauseNs *= 2;
             count++;
@@ -103,7 +87,6 @@ final class Detacher {
             final Long clientId = inFlight.keySet().iterator().next();
             inFlight.remove(clientId);
             unsent.add(clientId);
-            hasFailed = true;
         }
         for (; !unsent.isEmpty() && inFlight.size() < IN_FLIGHT_MAX; count++) {
             final Long clientId = unsent.iterator().next();
@@ -126,23 +109,16 @@ final class Detacher {
         if (key.requestId() != requestId) {
             return;
         }
-        if (Messages.verdict(response) == LeaseVerdict.MALFORMED) {
-            isSupported = false;
-        } else if (Messages.verdict(response) != LeaseVerdict.NOT_FOUNDED) {
-            isSupported = true;
+        final LeaseVerdict verdict = Messages.verdict(response);
+        if (verdict != LeaseVerdict.MALFORMED && verdict != LeaseVerdict.NOT_FOUNDED) {
+            isConfirmed = true;
             isQueryAnswered = true;
             inFlight.remove(key.clientId());
         }
     }
 
-    /** Whether the sequencer is known to be at feature level 7. */
-    boolean isSupported() {
-        return isSupported;
-    }
-
-    boolean needsNewSession(final long nowNs) {
-        return !isSupported
-                && (hasFailed || closedStreams >= CLOSED_STREAMS_MAX)
-                && nowNs - sessionStartNs >= SESSION_MIN_NS;
+    /** Whether a leader has accepted a {@code Detach}. */
+    boolean isConfirmed() {
+        return isConfirmed;
     }
 }

@@ -59,7 +59,6 @@ final class Multiplexer {
     private long nowNs;
     private long tickedNs;
     private boolean isConnected;
-    private boolean isRetired;
 
     Multiplexer(final CommandSink sink, final Backlog backlog) {
         this.sink = sink;
@@ -80,7 +79,6 @@ final class Multiplexer {
     void onClosed(final ClientStream stream) {
         streams.remove(stream);
         requests.onClosed(stream);
-        detacher.onStreamClosed();
     }
 
     /** Takes a client's message. Returns false if it has to wait until the stream has sent an earlier one. */
@@ -143,7 +141,7 @@ final class Multiplexer {
         if (!isConnected) {
             return 0;
         }
-        final int window = detacher.isSupported() ? SendQueue.WINDOW : SendQueue.SMALL_WINDOW;
+        final int window = detacher.isConfirmed() ? SendQueue.WINDOW : SendQueue.SMALL_WINDOW;
         int count = detacher.send(sink, nowNs);
         if (heldRenewals > 0) {
             return count;
@@ -189,10 +187,6 @@ final class Multiplexer {
         }
         final ClientStream stream = request.owner;
         track(request);
-        if (request.isWatch() && isRefusedForSharing(stream)) {
-            isRetired = true;
-            stream.end(null, "ended=session reason=watch");
-        }
         if (stream.wantsIdentities()) {
             identities.forEach(stream::deliver);
         }
@@ -218,24 +212,13 @@ final class Multiplexer {
         requests.onCancelled(new Request.Key(cancellation.key.clientId(), endedRequestId));
     }
 
-    /** Below feature level 7, a watch moves only to a newer session, and all watches of a session share one limit. */
-    private boolean isRefusedForSharing(final ClientStream stream) {
-        final LeaseVerdict verdict = detacher.isSupported() ? null : Messages.verdict(response);
-        return verdict == LeaseVerdict.REQUEST_TOO_OLD
-                || verdict == LeaseVerdict.TOO_MANY_WATCHES
-                        && streams.stream()
-                                .filter(other -> other != stream)
-                                .flatMap(other -> other.requests.stream())
-                                .anyMatch(request -> request.isWatch() && request.isConfirmed);
-    }
-
     /** A session has started, or its leader has changed. */
     void onNewEpoch() {
         identify = null;
         identities.clear();
         requests.parkAll(nowNs);
         if (!isConnected) {
-            detacher.onNewSession(nowNs);
+            detacher.onNewSession();
         }
         isConnected = true;
         detacher.onNewEpoch(nowNs);
@@ -265,15 +248,5 @@ final class Multiplexer {
     /** Whether there is a command to send, or a response or event to expect. */
     boolean hasRequests() {
         return requests.size() > heldRenewals;
-    }
-
-    /** Whether new streams need another session. */
-    boolean isRetired() {
-        return isRetired;
-    }
-
-    /** Whether clients have left state at the sequencer that only the end of the session removes. */
-    boolean needsNewSession() {
-        return isConnected && detacher.needsNewSession(nowNs);
     }
 }

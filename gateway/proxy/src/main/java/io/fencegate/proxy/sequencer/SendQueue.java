@@ -11,7 +11,7 @@ final class SendQueue {
     /** The limit on a session's commands in flight. */
     static final int WINDOW = 512;
 
-    /** That limit below feature level 7, where the leader drops the responses that its publication has no room for. */
+    /** That limit until the first {@code Detach}, before which the leader drops the responses that its publication has no room for. */
     static final int SMALL_WINDOW = 160;
 
     /** The limit for one stream. It is below the 256 responses that the sequencer caches for a client. */

@@ -90,7 +90,7 @@ final class SharedSession implements EgressHandler, AutoCloseable {
     }
 
     private void checkConnection(final long realNs) {
-        if (connection.isConnected() && (silence.takeTimeout(nowNs) || multiplexer.needsNewSession())) {
+        if (connection.isConnected() && silence.takeTimeout(nowNs)) {
             connection.drop(realNs);
         }
         if (connection.isConnected()) {

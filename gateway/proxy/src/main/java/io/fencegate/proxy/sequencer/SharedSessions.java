@@ -20,8 +20,8 @@ public final class SharedSessions implements AutoCloseable {
     private final Backlog backlog = new Backlog(Backlog.LENGTH_MAX_DEFAULT);
     private final List<SharedSession> sessions = new ArrayList<>();
 
-    /** The session that a login's next stream joins. Each principal and secret has one login object. */
-    private final Map<Login, SharedSession> newest = new IdentityHashMap<>();
+    /** Each principal and secret has one login object. */
+    private final Map<Login, SharedSession> byLogin = new IdentityHashMap<>();
 
     private final ClientConfig config;
     private final AeronLink link;
@@ -52,10 +52,10 @@ public final class SharedSessions implements AutoCloseable {
     }
 
     private SharedSession sessionOf(final Login login) {
-        SharedSession session = newest.get(login);
-        if (session == null || session.multiplexer.isRetired()) {
+        SharedSession session = byLogin.get(login);
+        if (session == null) {
             session = new SharedSession(link, config, login, backlog);
-            newest.put(login, session);
+            byLogin.put(login, session);
             sessions.add(session);
         }
         return session;
@@ -73,7 +73,7 @@ public final class SharedSessions implements AutoCloseable {
                 expectsMessages |= session.expectsMessages();
                 if (session.isClosed()) {
                     sessions.remove(i);
-                    newest.remove(session.login, session);
+                    byLogin.remove(session.login);
                 }
             }
             return workCount;

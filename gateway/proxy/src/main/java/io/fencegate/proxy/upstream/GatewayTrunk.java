@@ -28,9 +28,6 @@ final class GatewayTrunk implements AutoCloseable {
     private static final long RECONNECT_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long UNUSED_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** After this time, a gateway that did not know trunks may have been upgraded. */
-    private static final long REFUSED_NS = TimeUnit.SECONDS.toNanos(10);
-
     /** How often the streams that hold a {@code Hello} refuse it. A client waits a second for that. */
     private static final long HELLO_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(400);
 
@@ -40,7 +37,6 @@ final class GatewayTrunk implements AutoCloseable {
     private final Set<TrunkUpstream> awaitingLeader = new LinkedHashSet<>();
     private final Set<TrunkUpstream> awaitingRoom = new LinkedHashSet<>();
     private final Queue<Long> closesDue = new ArrayDeque<>();
-    private final ConnectQueue separate = new ConnectQueue();
     private final Supplier<Aeron> driver;
     private final GatewayPlace gateway;
     private final StreamKind kind;
@@ -50,7 +46,6 @@ final class GatewayTrunk implements AutoCloseable {
     private long usedNs;
     private long lostNs = System.nanoTime() - RECONNECT_NS;
     private long helloNs = lostNs;
-    private boolean isRefused;
 
     GatewayTrunk(
             final Supplier<Aeron> driver, final GatewayPlace gateway, final StreamKind kind, final BufferPool pool) {
@@ -60,11 +55,7 @@ final class GatewayTrunk implements AutoCloseable {
         this.pool = pool;
     }
 
-    /** Opens a stream, or a connection of its own if the gateway does not know trunks. */
     Upstream open(final HelloScreen.Client client, final Upstream.Listener listener) {
-        if (isRefused) {
-            return separate.add(own -> new GatewayUpstream(driver, gateway, kind, own), listener);
-        }
         final TrunkUpstream stream = new TrunkUpstream(this, pool, new HelloScreen(client), listener);
         streams.add(stream);
         awaitingGateway.add(stream);
@@ -74,7 +65,6 @@ final class GatewayTrunk implements AutoCloseable {
     int poll(final long nowNs) {
         usedNs = streams.isEmpty() ? usedNs : nowNs;
         if (connection == null) {
-            isRefused &= nowNs - lostNs < REFUSED_NS;
             return streams.isEmpty() || nowNs - lostNs < RECONNECT_NS ? 0 : connect(nowNs);
         }
         while (!closesDue.isEmpty() && connection.trySend(TrunkProtocol.CLOSE, closesDue.element(), 0)) {
@@ -118,9 +108,8 @@ final class GatewayTrunk implements AutoCloseable {
     }
 
     private void disconnect(final long nowNs) {
-        isRefused = connection.isRefused();
         for (final TrunkUpstream stream : List.copyOf(streams)) {
-            if (isRefused || !awaitingGateway.contains(stream)) {
+            if (connection.isRefused() || !awaitingGateway.contains(stream)) {
                 stream.end(connection.lossReason());
             }
         }

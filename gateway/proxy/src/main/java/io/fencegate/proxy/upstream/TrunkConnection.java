@@ -98,7 +98,7 @@ final class TrunkConnection implements AutoCloseable {
         pingsUnanswered = 0;
         if (type == TrunkProtocol.UNTAGGED) {
             isRefused = true;
-            lose("refused=trunk");
+            lose("refused=trunk gatewayVersion=before-0.5.0");
         } else if (type == TrunkProtocol.STATE) {
             hasState = true;
             isServing = TrunkProtocol.value(buffer, offset, length) == 1;
@@ -144,7 +144,7 @@ final class TrunkConnection implements AutoCloseable {
         return isServing;
     }
 
-    /** Returns whether the gateway is of a release without trunks. */
+    /** Returns whether the gateway is older than 0.5.0, and so has no trunks. */
     boolean isRefused() {
         return isRefused;
     }

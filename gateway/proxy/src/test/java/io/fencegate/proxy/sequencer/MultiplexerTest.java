@@ -154,9 +154,8 @@ class MultiplexerTest {
         third.upstream.close();
         expectSent("Detach 7");
         respond(DetachedDecoder.TEMPLATE_ID, 7, detachRequestId);
-        nowNs += Detacher.SESSION_MIN_NS;
+        nowNs += 5 * Detacher.REPEAT_NS;
         expectSent();
-        assertFalse(session.needsNewSession());
     }
 
     @Test
@@ -320,39 +319,10 @@ class MultiplexerTest {
     }
 
     @Test
-    void belowLevel7TheWindowIsSmall() {
+    void theWindowIsSmallUntilADetachIsAccepted() {
         refuse(0, detachRequestId, LeaseVerdict.MALFORMED);
         LongStream.range(100, 108).forEach(id -> burst(id, 100));
         assertEquals(SendQueue.SMALL_WINDOW, takeSent().size());
-    }
-
-    @Test
-    void belowLevel7ANewSessionDetachesADeadWaiter() {
-        openWaiter(7, 1).upstream.close();
-        expectSent("Detach 7");
-        refuse(7, detachRequestId, LeaseVerdict.MALFORMED);
-        assertFalse(session.needsNewSession());
-        nowNs += Detacher.SESSION_MIN_NS;
-        takeSent();
-        assertTrue(session.needsNewSession());
-
-        session.onDisconnected();
-        session.onNewEpoch();
-        expectSent("Detach 0");
-        assertFalse(session.needsNewSession());
-    }
-
-    @Test
-    void belowLevel7AWatchThatSharingPreventsGetsAnotherSession() {
-        refuse(0, detachRequestId, LeaseVerdict.MALFORMED);
-        watchAndRefuse(7, LeaseVerdict.TOO_MANY_WATCHES).expect("TOO_MANY_WATCHES");
-        assertFalse(session.isRetired());
-
-        final StreamClient watcher = openWatcher(8);
-        watchAndRefuse(9, LeaseVerdict.TOO_MANY_WATCHES).expect("ended");
-        watchAndRefuse(10, LeaseVerdict.REQUEST_TOO_OLD).expect("ended");
-        assertTrue(session.isRetired());
-        watcher.expect();
     }
 
     private StreamClient open(final long id) {
@@ -374,12 +344,6 @@ class MultiplexerTest {
         final StreamClient client = startWatch(id);
         respond(WatchingDecoder.TEMPLATE_ID, id, 1);
         client.expect("Watching");
-        return client;
-    }
-
-    private StreamClient watchAndRefuse(final long id, final LeaseVerdict verdict) {
-        final StreamClient client = startWatch(id);
-        refuse(id, 1, verdict);
         return client;
     }
 

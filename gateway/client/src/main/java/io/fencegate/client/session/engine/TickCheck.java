@@ -19,7 +19,7 @@ public final class TickCheck {
     /** If a lease may have ended meanwhile, a delay of half the minimum is accepted, or of this long if that is more. */
     private static final long INEXACT_MIN_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** The same without a response. It is as long as releases before feature level 5 wait for a grant. */
+    /** The same without a response. */
     private static final long UNANSWERED_MIN_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** Every result but {@link #PENDING} is final. */
@@ -63,7 +63,7 @@ public final class TickCheck {
         return result;
     }
 
-    /** {@code last} is null below feature level 5, and after a timeout. */
+    /** {@code last} is null after a timeout or a refusal. */
     Result decide(final LastEnd last, final long elapsedNs) {
         if (last != null && TimeUnit.MILLISECONDS.toNanos(last.agoMs()) >= elapsedNs) {
             return Result.RUN;

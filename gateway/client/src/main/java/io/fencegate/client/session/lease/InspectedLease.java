@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 /**
  * A lease with its TTL and age.
  *
- * @param state its TTL is 0 in a list from below feature level 7
+ * @param state the lease
  * @param ageMs the log time since the grant, or {@link #AGE_UNKNOWN}
  */
 public record InspectedLease(LeaseState state, long ageMs) {

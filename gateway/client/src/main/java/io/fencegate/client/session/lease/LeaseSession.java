@@ -112,16 +112,6 @@ public final class LeaseSession {
     }
 
     /**
-     * Returns a command in flight, in linear time.
-     *
-     * @deprecated use {@link #commands()}, or let {@link #send} do the sending
-     */
-    @Deprecated
-    public LeaseCommand command(final int index) {
-        return commands().get(index);
-    }
-
-    /**
      * Starts a command, which the next {@link #send} sends.
      *
      * @param command a new command

@@ -14,7 +14,6 @@ final class FakePort implements SessionPort {
     long trimId;
     int payloadLengthMax = 100;
     boolean isFull;
-    boolean hasOpenAndWrite = true;
     Verdict refusal;
     GatewayIdentity identity = new GatewayIdentity(42, 1);
 
@@ -64,7 +63,7 @@ final class FakePort implements SessionPort {
 
     @Override
     public boolean canWriteWithOpen(final int packedLength) {
-        return hasOpenAndWrite;
+        return true;
     }
 
     @Override

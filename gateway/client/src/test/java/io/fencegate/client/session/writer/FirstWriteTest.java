@@ -51,15 +51,6 @@ class FirstWriteTest {
     }
 
     @Test
-    void anOlderGatewayGetsAnOpenAndAPlainWrite() {
-        port.hasOpenAndWrite = false;
-        writer.onOpenRefused(port.openId, Verdict.OVERLOADED, 0, 0, 0);
-        assertSends("open");
-        writer.onOpened(port.openId, empty());
-        assertSends("1=a");
-    }
-
-    @Test
     void aRefusedOpenLeavesNoDoubt() {
         writer.onOpenRefused(port.openId, Verdict.STALE_TOKEN, 8, 12, 0);
         assertEquals("REFUSED STALE_TOKEN @-1", outcome());

@@ -35,18 +35,6 @@ public final class Session {
         commands = new SequencerCommands(sequencer.engine());
     }
 
-    public void freeRoutes() {
-        if (sequencer.checkSharedSessions()) {
-            return;
-        }
-        final boolean isOutermost = thread.enter();
-        try {
-            sequencer.drop(System.nanoTime());
-        } finally {
-            thread.exit(isOutermost);
-        }
-    }
-
     /** See {@link SequencerLink#tryDetach}. */
     public boolean tryDetach(final long clientId) {
         final boolean isOutermost = thread.enter();

@@ -36,8 +36,8 @@ public final class ClientIds {
     /** The limit on remembered leases. Those that expire, or are released elsewhere, are not reported here. */
     static final int LEASES_MAX = 16_384;
 
-    /** Below feature level 7, each ID has a route until the session ends, so it is ended after this many are retired. */
-    static final int RETIRED_MAX = 4096;
+    /** Retired IDs still count until there are this many, because the sequencer remembers them for a while. */
+    private static final int RETIRED_MAX = 4096;
 
     /** An ID that is barred from this many names is retired. */
     static final int BARRED_MAX = 32;
@@ -47,7 +47,6 @@ public final class ClientIds {
     private final NavigableSet<Id> holding = new TreeSet<>(Comparator.comparingLong(id -> id.returnOrder));
     private final Map<String, LastLease> leases = new HashMap<>();
     private final OutsideReleases outsideReleases;
-    private final Runnable endSession;
     private final BiConsumer<Id, Grant> askHowEnded;
     private long returns;
     private int count;
@@ -72,9 +71,8 @@ public final class ClientIds {
 
     /** {@code askHowEnded} must lead to {@link #onEndKnown} or {@link #retire}. */
     public ClientIds(
-            final OutsideReleases outsideReleases, final Runnable endSession, final BiConsumer<Id, Grant> askHowEnded) {
+            final OutsideReleases outsideReleases, final BiConsumer<Id, Grant> askHowEnded) {
         this.outsideReleases = outsideReleases;
-        this.endSession = endSession;
         this.askHowEnded = askHowEnded;
     }
 
@@ -196,7 +194,6 @@ public final class ClientIds {
         if (++retiredCount == RETIRED_MAX) {
             count -= retiredCount;
             retiredCount = 0;
-            endSession.run();
         }
     }
 }

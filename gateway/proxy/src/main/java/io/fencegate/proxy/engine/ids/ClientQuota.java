@@ -30,9 +30,8 @@ public final class ClientQuota {
         this.askedNs = clockNs.getAsLong() - ASK_INTERVAL_NS;
     }
 
-    /** Only from feature level 7 does the sequencer retire idle clients, to make room for new ones. */
-    public void onLimits(final long clients, final long answersKeptMs, final boolean retiresClients) {
-        final long remembered = clients + (retiresClients ? LeaseLimits.RETIRED_MARKS_MAX : 0);
+    /** {@code remembered} is the number of clients that the sequencer can remember, including the retired ones. */
+    public void onLimits(final long remembered, final long answersKeptMs) {
         countMax = Math.max(1, remembered / SHARE_DIVISOR);
         windowNs = TimeUnit.MILLISECONDS.toNanos(answersKeptMs);
     }

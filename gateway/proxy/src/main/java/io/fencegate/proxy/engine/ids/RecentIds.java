@@ -15,14 +15,9 @@ public final class RecentIds {
     private final Map<Long, Long> usedNs = new LinkedHashMap<>();
 
     private final ClientQuota quota;
-    private final Runnable endSession;
 
-    private int forgottenCount;
-
-    /** {@code endSession} makes the sequencer drop the route that it keeps for each ID below feature level 7. */
-    public RecentIds(final ClientQuota quota, final Runnable endSession) {
+    public RecentIds(final ClientQuota quota) {
         this.quota = quota;
-        this.endSession = endSession;
     }
 
     /** Notes the use of an ID, or returns why it may not be used now. */
@@ -43,11 +38,6 @@ public final class RecentIds {
         final Iterator<Long> oldest = usedNs.values().iterator();
         while (oldest.hasNext() && quota.isForgotten(oldest.next())) {
             oldest.remove();
-            forgottenCount++;
-        }
-        if (forgottenCount >= ClientIds.RETIRED_MAX) {
-            forgottenCount = 0;
-            endSession.run();
         }
     }
 }

@@ -112,7 +112,7 @@ public final class LeaseCommands {
         final String name = grant.resource();
         final LongFunction<LeaseCommand> command = id -> LeaseCommand.describeLastEnd(id, grant);
         final Function<LeaseResponse, LastEnd> decoder = response -> {
-            if (response.lastEnd() == null && response.verdict() != LeaseVerdict.MALFORMED) {
+            if (response.lastEnd() == null) {
                 throw Refusals.of(name, grant.token(), response);
             }
             return response.lastEnd();
@@ -123,7 +123,7 @@ public final class LeaseCommands {
     /** Reports the sequencer's limits to the principal's {@code ClientQuota}, which asks again after a failure. */
     static void askLimits(final Leases leases) {
         final Session session = leases.session;
-        // The feature level then arrives before the limits.
+        // The leader then confirms that it takes a Detach, before the first one is due.
         session.sequencer.checkSharedSessions();
         final long clientId = session.client.clientId();
         final LongFunction<LeaseCommand> command = id -> LeaseCommand.describeLimits(clientId, id);
@@ -131,9 +131,8 @@ public final class LeaseCommands {
                 limits -> {
                     if (limits != null) {
                         leases.quota.onLimits(
-                                limits.values().get(LeaseLimit.CLIENTS),
-                                limits.values().get(LeaseLimit.ANSWERS_KEPT_MS),
-                                session.sequencer.checkSharedSessions());
+                                limits.values().get(LeaseLimit.CLIENTS) + LeaseLimits.RETIRED_MARKS_MAX,
+                                limits.values().get(LeaseLimit.ANSWERS_KEPT_MS));
                     }
                 },
                 failure -> {});

@@ -23,8 +23,8 @@ public final class Leases {
         requests = new OpenRequests(session);
         quota = new ClientQuota(session.context::nowNs, () -> LeaseCommands.askLimits(this));
         outsideReleases = new OutsideReleases(quota);
-        recentIds = new RecentIds(quota, session::freeRoutes);
+        recentIds = new RecentIds(quota);
         ids = new ClientIds(
-                outsideReleases, session::freeRoutes, (id, ended) -> ProxyRelease.askHowEnded(this, id, ended));
+                outsideReleases, (id, ended) -> ProxyRelease.askHowEnded(this, id, ended));
     }
 }

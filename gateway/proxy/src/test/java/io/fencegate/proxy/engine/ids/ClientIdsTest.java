@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.lease.command.LeaseLimits;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,13 +24,12 @@ class ClientIdsTest {
     private static final long ANSWERS_KEPT_MS = 60_000;
 
     private long clients = 20_000;
-    private int sessionsEnded;
     private long nowNs;
     private LeaseEnd end = LeaseEnd.EXPIRED;
     private final Queue<Runnable> responses = new ArrayDeque<>();
     private final ClientQuota quota = new ClientQuota(() -> nowNs, this::askLimits);
     private final OutsideReleases outsideReleases = new OutsideReleases(quota);
-    private final ClientIds ids = new ClientIds(outsideReleases, () -> sessionsEnded++, this::askHowEnded);
+    private final ClientIds ids = new ClientIds(outsideReleases, this::askHowEnded);
     private long token;
 
     private Grant grant(final String name) {
@@ -43,7 +43,7 @@ class ClientIdsTest {
     }
 
     private void askLimits() {
-        quota.onLimits(clients, ANSWERS_KEPT_MS, false);
+        quota.onLimits(clients, ANSWERS_KEPT_MS);
     }
 
     private void askHowEnded(final ClientIds.Id id, final Grant ended) {
@@ -168,26 +168,18 @@ class ClientIdsTest {
     @Test
     void requestIdsTakeOnlyAShareOfWhatTheSequencerRemembers() {
         clients = 40;
-        final RecentIds recent = new RecentIds(quota, () -> sessionsEnded++);
+        final RecentIds recent = new RecentIds(quota);
         for (long id = 1; id <= 10; id++) {
             assertNull(recent.tryUse(id));
         }
         assertEquals("OVERLOADED", recent.tryUse(11).verdict());
         assertNull(recent.tryUse(1));
 
-        quota.onLimits(clients, ANSWERS_KEPT_MS, true);
+        quota.onLimits(clients + LeaseLimits.RETIRED_MARKS_MAX, ANSWERS_KEPT_MS);
         assertNull(recent.tryUse(11));
 
         nowNs += TimeUnit.MILLISECONDS.toNanos(ANSWERS_KEPT_MS);
         assertNull(recent.tryUse(12));
         assertEquals(10, quota.countMax());
-    }
-
-    @Test
-    void endsTheSessionBeforeRetiredIdsFillTheSequencersRoutes() {
-        for (int i = 0; i < 2 * ClientIds.RETIRED_MAX; i++) {
-            ids.retire(ids.take("a"));
-        }
-        assertEquals(2, sessionsEnded);
     }
 }

@@ -1,5 +1,6 @@
 package io.fencegate.client.connection.engine.acquire;
 
+import io.fencegate.client.connection.engine.callback.ClientLog;
 import io.fencegate.client.connection.engine.lock.LockRequest;
 import io.fencegate.client.connection.engine.lock.LockSlot;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
@@ -11,15 +12,11 @@ import java.util.concurrent.TimeUnit;
 /**
  * Gives back the lease of a {@link LeaseTenure}, but not before its minimum hold time. Guarded by the loop's mutex.
  *
- * <p>A minimum hold time is a first TTL that covers it, and a release with a delay. Below feature level 5 the sequencer
- * refuses the delay, and this class waits with the release.
+ * <p>A minimum hold time is a first TTL that covers it, and a release with a delay.
  */
 final class LeaseRelease {
     private static final long DELAY_MAX_MS = TimeUnit.HOURS.toMillis(24);
     private static final long EXPIRY_MARGIN_NS = TimeUnit.MILLISECONDS.toNanos(200);
-
-    /** Below feature level 5, a closing connection waits this long for the end of a minimum hold time. Otherwise the lease expires. */
-    private static final long CLOSE_WAIT_MAX_NS = TimeUnit.SECONDS.toNanos(2);
 
     private enum State {
         /** The release has yet to be sent, or sent again. */
@@ -30,18 +27,10 @@ final class LeaseRelease {
         ENDED
     }
 
-    /** When the sequencer refused a delay. A closing connection tries once more, as the level may have risen. */
-    private enum DelayRefusal {
-        NEVER,
-        WHILE_OPEN,
-        WHILE_CLOSING
-    }
-
     private final LeaseTenure tenure;
     private final ClientLoop loop;
     private final LockSlot slot;
     private State state = State.DUE;
-    private DelayRefusal delayRefusal = DelayRefusal.NEVER;
     private FencegateException firstFailure;
     private long expiredNs;
     private long minimumEndNs;
@@ -71,10 +60,6 @@ final class LeaseRelease {
 
     private State start(final long nowNs) {
         final long delayNs = hasMinimum && !slot.hasPassed(minimumEndNs, nowNs) ? minimumEndNs - nowNs : 0;
-        if (delayNs > 0 && delayRefusal == refusalNow()) {
-            tenure.endUnlockWait();
-            return loop.isClosed() && delayNs > CLOSE_WAIT_MAX_NS ? State.ENDED : state;
-        }
         if (loop.isReconnecting()) {
             return state;
         }
@@ -91,20 +76,16 @@ final class LeaseRelease {
         if (failure == null || failure instanceof LeaseLostException) {
             return State.ENDED;
         }
-        if (LeaseTenure.isRefusal(failure, LeaseVerdict.MALFORMED)
-                && tenure.lease().command().delayMs() > 0) {
-            delayRefusal = refusalNow();
-            return State.DUE;
-        }
         if (LeaseTenure.isTransient(failure)) {
             return State.DUE;
         }
+        loop.log()
+                .post(
+                        System.Logger.Level.WARNING,
+                        ClientLog.Topic.GIVE_UP,
+                        "A lock was not released, and is left to expire. " + failure.getMessage());
         expiredNs = nowNs + tenure.leftMaxNs(nowNs) + EXPIRY_MARGIN_NS;
         return State.EXPIRING;
-    }
-
-    private DelayRefusal refusalNow() {
-        return loop.isClosed() ? DelayRefusal.WHILE_CLOSING : DelayRefusal.WHILE_OPEN;
     }
 
     /** The next client repeats a release that was in flight. */
