@@ -29,7 +29,9 @@ def grant_delay_is_not_contention(run: Run) -> None:
         equal(client.error("lock", name, timeout=timeout), "Unreachable")
         equal(client.error("lock_all", name, names=[name, f"{name}/b"], timeout=timeout), "Unreachable")
         equal(client.error("permit", name, permits=2, timeout=timeout), "Unreachable")
-    equal({client.failure(call) for call in [client.start("lock", name, timeout=1) for _ in range(40)]}, {"Unreachable"})
+    equal(
+        {client.failure(call) for call in [client.start("lock", name, timeout=1) for _ in range(40)]}, {"Unreachable"}
+    )
     run.once(lambda: servers.command("sequencer", "grant-delay", "0s", *servers.operator))
     equal(client.result(patient), 0)
     run.barrier.wait()  # One of the kinds ends the servers.

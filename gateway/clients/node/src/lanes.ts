@@ -6,7 +6,7 @@ import { Limiter } from "./limiter.js";
 export type Channel = "leases" | "data";
 
 /** How long the proxy holds a waiting command. A short time shows a silent proxy. */
-const BLOCK_MS = 2000;
+export const BLOCK_MS = 2000;
 /** The shortest block, which goes through the window. With 0, the proxy would not skip a waiter that has died. */
 export const POLL_MS = 1;
 const BLOCK_SPREAD_MS = 50;

@@ -26,7 +26,7 @@ class InDoubt(FencegateError):
 
 
 class Unreachable(FencegateError):
-    """No proxy or server responded in time, or the sequencer is in a grant delay. A write that raises this was not stored."""
+    """No proxy or server responded in time, or grants are withheld. A write that raises this was not stored."""
 
 
 class OffsetMismatch(FencegateError):

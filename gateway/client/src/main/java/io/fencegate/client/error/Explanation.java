@@ -60,7 +60,8 @@ record Explanation(String problem, String advice) {
                                 + " restore or a key rotation, acquire a new lease.");
             case MALFORMED ->
                 new Explanation(
-                        "The request is invalid or unsupported", "Check the arguments, and that the gateway has version 0.5.0 or later.");
+                        "The request is invalid or unsupported",
+                        "Check the arguments, and that the gateway has version 0.5.0 or later.");
             case RECOVERING -> new Explanation("The gateway is recovering its journal", "Retry later.");
             case OVERLOADED, SESSION_LIMIT, TABLE_FULL, STORAGE_FULL -> ofCapacity(verdict);
             case WRONG_ISSUER ->
@@ -149,7 +150,8 @@ record Explanation(String problem, String advice) {
             case LEASE_LOST -> new Explanation("The lease is no longer held", "Stop any work that depends on it.");
             case MALFORMED ->
                 new Explanation(
-                        "The command is invalid or unsupported", "Check the arguments, and that the sequencer has version 0.5.0 or later and feature level 7 or higher.");
+                        "The command is invalid or unsupported",
+                        "Check the arguments, and that the sequencer has version 0.5.0 or later and feature level 7 or higher.");
             case BAD_NAME ->
                 new Explanation("Invalid resource name", "Use 1 to 128 bytes of UTF-8 without control characters.");
             case TTL_OUT_OF_RANGE -> new Explanation("The TTL is out of range", "Use 50 ms to 24 h.");

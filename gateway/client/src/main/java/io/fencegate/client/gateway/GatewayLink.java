@@ -72,6 +72,7 @@ public final class GatewayLink implements AutoCloseable {
 
     /** The gateway that ended the last session by refusing a request as unknown, or null. */
     private GatewayIdentity suspectedOld;
+
     private boolean isRefusalTolerated;
     private String lossReason = "";
     private long sessionCount;

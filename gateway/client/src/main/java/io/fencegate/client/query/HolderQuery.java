@@ -4,8 +4,6 @@ import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.lease.InspectedLease;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseResponse;
-import io.fencegate.client.session.lease.LeaseState;
-import io.fencegate.core.grant.LeaseVerdict;
 import java.util.Optional;
 
 /** Asks for one lease. */
@@ -38,6 +36,8 @@ public final class HolderQuery implements LeaseQuery<Optional<InspectedLease>> {
         if (last.verdict() != null) {
             throw Refusals.of(name, 0, last);
         }
-        return last.inspected().stream().filter(lease -> lease.state().resource().equals(name)).findFirst();
+        return last.inspected().stream()
+                .filter(lease -> lease.state().resource().equals(name))
+                .findFirst();
     }
 }

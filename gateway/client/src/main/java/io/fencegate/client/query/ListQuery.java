@@ -1,14 +1,11 @@
 package io.fencegate.client.query;
 
 import io.fencegate.client.sequencer.Refusals;
-import io.fencegate.client.session.lease.HeldLease;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseInfo;
 import io.fencegate.client.session.lease.LeaseResponse;
-import io.fencegate.core.grant.LeaseVerdict;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 
 /** Lists leases in name order. */
 public final class ListQuery implements LeaseQuery<List<LeaseInfo>> {

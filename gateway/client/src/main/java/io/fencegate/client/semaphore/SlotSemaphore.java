@@ -138,7 +138,8 @@ public final class SlotSemaphore<L> {
     }
 
     /** Tries listed slots. Others may be trying the same ones, so it goes on for as long as the list changes. */
-    private Slot<L> take(final FreeSlots listed, final Predicate<FreeSlots> mayTake, final Deadline deadline) throws InterruptedException {
+    private Slot<L> take(final FreeSlots listed, final Predicate<FreeSlots> mayTake, final Deadline deadline)
+            throws InterruptedException {
         FreeSlots free = listed;
         int attempts = FIRST_ATTEMPTS;
         while (!free.slots().isEmpty() && mayTake.test(free)) {

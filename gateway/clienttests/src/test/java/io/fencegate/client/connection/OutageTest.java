@@ -134,7 +134,10 @@ class OutageTest {
             }
             Await.until(() -> gate.activeNames() == 0);
             for (final String name : List.of("thrown/try", "thrown/timed", "thrown/minimum")) {
-                other.mutex(name).tryAcquire(Duration.ofSeconds(10)).orElseThrow().close();
+                other.mutex(name)
+                        .tryAcquire(Duration.ofSeconds(10))
+                        .orElseThrow()
+                        .close();
             }
         }
     }

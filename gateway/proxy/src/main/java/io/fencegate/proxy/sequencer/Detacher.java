@@ -39,7 +39,6 @@ final class Detacher {
     private long queryPauseNs;
     private long queryDueNs;
     private boolean isQueryAnswered;
-    private boolean isConfirmed;
 
     void onSubscribed(final long clientId) {
         subscriptions.merge(clientId, 1, Integer::sum);
@@ -111,14 +110,13 @@ final class Detacher {
         }
         final LeaseVerdict verdict = Messages.verdict(response);
         if (verdict != LeaseVerdict.MALFORMED && verdict != LeaseVerdict.NOT_FOUNDED) {
-            isConfirmed = true;
             isQueryAnswered = true;
             inFlight.remove(key.clientId());
         }
     }
 
-    /** Whether a leader has accepted a {@code Detach}. */
+    /** Whether the current leader has accepted a {@code Detach}. */
     boolean isConfirmed() {
-        return isConfirmed;
+        return isQueryAnswered;
     }
 }

@@ -117,7 +117,7 @@ class GrantDelayTest {
         }
 
         final Reply<Acquired> patient = proxy.acquire("plain", LONG_MS, LONG_MS);
-        proxy.awaitWaiters("plain", 1);
+        backends.runUntil(() -> operator.describe("plain").waiters() == 1);
         operator.limits().setGrantDelayMs(0);
         assertTrue(patient.value().token() > 0);
         assertNull(proxy.acquire("plain", LONG_MS, WAIT.toMillis()).value());

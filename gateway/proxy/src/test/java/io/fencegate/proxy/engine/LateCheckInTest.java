@@ -39,8 +39,8 @@ class LateCheckInTest {
 
     @Test
     void everyAcquireWaitsForTheCheckIn(@TempDir final Path directory) throws IOException {
-        try (SecuredServers started =
-                        new SecuredServers(directory, 1, CredentialBook.NONE, CredentialBook.NONE, new Floor(FLOOR), 0);
+        try (SecuredServers started = new SecuredServers(
+                        directory, 1, CredentialBook.NONE, CredentialBook.NONE, new Floor(FLOOR), 0);
                 FencegateClient client = FencegateClient.connect(started.clientConfig());
                 FencegateConnection gate = FencegateConnection.connect(started.url());
                 backends) {

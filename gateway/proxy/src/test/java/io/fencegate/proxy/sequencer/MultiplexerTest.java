@@ -320,7 +320,8 @@ class MultiplexerTest {
 
     @Test
     void theWindowIsSmallUntilADetachIsAccepted() {
-        refuse(0, detachRequestId, LeaseVerdict.MALFORMED);
+        session.onNewEpoch();
+        expectSent("Detach 0");
         LongStream.range(100, 108).forEach(id -> burst(id, 100));
         assertEquals(SendQueue.SMALL_WINDOW, takeSent().size());
     }

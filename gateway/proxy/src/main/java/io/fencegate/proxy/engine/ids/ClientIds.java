@@ -70,8 +70,7 @@ public final class ClientIds {
     private record LastLease(Id holder, Grant grant) {}
 
     /** {@code askHowEnded} must lead to {@link #onEndKnown} or {@link #retire}. */
-    public ClientIds(
-            final OutsideReleases outsideReleases, final BiConsumer<Id, Grant> askHowEnded) {
+    public ClientIds(final OutsideReleases outsideReleases, final BiConsumer<Id, Grant> askHowEnded) {
         this.outsideReleases = outsideReleases;
         this.askHowEnded = askHowEnded;
     }

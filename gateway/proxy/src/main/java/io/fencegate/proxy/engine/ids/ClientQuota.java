@@ -1,6 +1,5 @@
 package io.fencegate.proxy.engine.ids;
 
-import io.fencegate.core.lease.command.LeaseLimits;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 

@@ -24,7 +24,6 @@ public final class Leases {
         quota = new ClientQuota(session.context::nowNs, () -> LeaseCommands.askLimits(this));
         outsideReleases = new OutsideReleases(quota);
         recentIds = new RecentIds(quota);
-        ids = new ClientIds(
-                outsideReleases, (id, ended) -> ProxyRelease.askHowEnded(this, id, ended));
+        ids = new ClientIds(outsideReleases, (id, ended) -> ProxyRelease.askHowEnded(this, id, ended));
     }
 }

@@ -14,7 +14,6 @@ import io.fencegate.client.session.writer.WriterLife;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterState;
 import io.fencegate.core.grant.Grant;
-import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Words;
@@ -178,10 +177,6 @@ final class Holding implements LeaseMachine.Listener {
             default -> {
                 onReleaseEnded(lease.command());
                 isLost = true;
-                if (lease.response().verdict() == LeaseVerdict.MALFORMED
-                        && lease.command().delayMs() > 0) {
-                    release(0);
-                }
             }
         }
         if (lease.state() == LeaseMachine.State.GRANTED) {

@@ -6,7 +6,6 @@ import io.fencegate.client.connection.engine.lock.LockSlot;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
-import io.fencegate.core.grant.LeaseVerdict;
 import java.util.concurrent.TimeUnit;
 
 /**

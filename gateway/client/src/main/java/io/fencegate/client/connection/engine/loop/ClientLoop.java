@@ -139,12 +139,7 @@ public final class ClientLoop {
         });
     }
 
-    /** Waits for the first client, or throws as if {@code server} had not responded. */
-    public void awaitClient(final String server, final String resource) {
-        awaitClient(server, resource, Long.MAX_VALUE);
-    }
-
-    /** The same for a step of a timed acquire, which also ends a grace period after its wait. */
+    /** Waits for the first client, or throws as if {@code server} had not responded. It also ends a grace period after a wait. */
     public void awaitClient(final String server, final String resource, final long waitNs) {
         final long startNs = System.nanoTime();
         while (!Futures.await(started, LOGIN_CHECK_NS)) {
@@ -208,7 +203,7 @@ public final class ClientLoop {
     /** Returns what keeps the connection from a session, if that is more than a silent server, or else null. */
     public FencegateException connectFailure() {
         return locked(() -> {
-            if (isReconnecting || !source.hasSequencer()) {
+            if (isDamaged || isReconnecting || !source.hasSequencer()) {
                 return source.connectFailure();
             }
             return lacksProxy() ? client.proxyFailure() : client.loginRefusal();

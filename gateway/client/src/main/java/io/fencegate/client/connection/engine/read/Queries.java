@@ -101,7 +101,8 @@ public final class Queries {
     /** Runs a query as a step of a timed acquire. After the deadline, a silent server gets only the grace period. */
     public <T> T call(final LeaseQuery<T> query, final Deadline deadline) {
         final AtomicReference<T> result = new AtomicReference<>();
-        others.call(query.name(), deadline.remaining().toNanos(), client -> new QueryRequest<>(query, client, result::set));
+        others.call(
+                query.name(), deadline.remaining().toNanos(), client -> new QueryRequest<>(query, client, result::set));
         return result.get();
     }
 
