@@ -7,15 +7,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -265,13 +261,11 @@ public final class JournalDirectory {
         for (Path path = root.toAbsolutePath(); Files.notExists(path); path = path.getParent()) {
             missing.push(path);
         }
-        Files.createDirectories(root);
-        if (!missing.isEmpty() && Files.getFileStore(root).supportsFileAttributeView(PosixFileAttributeView.class)) {
-            final Set<PosixFilePermission> permissions = new HashSet<>(Files.getPosixFilePermissions(root));
-            if (permissions.removeAll(PosixFilePermissions.fromString("------rwx"))) {
-                Files.setPosixFilePermissions(root, permissions);
-            }
+        if (missing.size() > 1) {
+            Files.createDirectories(missing.getLast().getParent());
         }
+        Files.createDirectories(
+                root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---")));
         for (final Path created : missing) {
             SyncedFile.sync(created.getParent());
         }
