@@ -52,6 +52,7 @@
                 <artifactId>maven-compiler-plugin</artifactId>
                 <configuration>
                     <includes>
+                        <include>io/fencegate/benchmarks/driver/*.java</include>
                         <include>io/fencegate/benchmarks/peers/load/*.java</include>
                         <include>io/fencegate/benchmarks/peers/${peer.name}/*.java</include>
                     </includes>

@@ -22,14 +22,8 @@ public final class Bench extends RootCommand {
 
     static CommandLine commandLine(final Terminal terminal) {
         final Interruption interruption = new Interruption();
-        return new CommandLine(new Bench())
-                .addSubcommand(
-                        "bench",
-                        new CommandLine(new BenchCommand(terminal, Catalog::all, interruption))
-                                .addSubcommand(new JmhCommand(terminal, interruption))
-                                .addSubcommand(new CommandLine(new LatencyCommand(terminal, interruption))
-                                        .setCaseInsensitiveEnumValuesAllowed(true))
-                                .addSubcommand(new SequencerCommand(terminal, interruption))
-                                .addSubcommand(new PeersCommand(terminal, interruption)));
+        final CommandLine bench = new CommandLine(new BenchCommand(terminal, Catalog::all, interruption))
+                .addSubcommand(new PeersCommand(terminal, interruption));
+        return new CommandLine(new Bench()).addSubcommand("bench", bench);
     }
 }

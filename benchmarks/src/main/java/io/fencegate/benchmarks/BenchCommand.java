@@ -3,7 +3,6 @@ package io.fencegate.benchmarks;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.benchmarks.run.Effort;
-import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.testbed.Installation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,9 +71,6 @@ final class BenchCommand implements Callable<Integer> {
             description = "Duration of logs-disk in seconds (default: 30; with --full, 3600).")
     private Integer diskSeconds;
 
-    @Mixin
-    private IdleOptions idle;
-
     /** The catalog lists the benchmarks for a value of {@code --disk-seconds}, or for 0 without that option. */
     BenchCommand(
             final Terminal terminal, final IntFunction<List<NamedBenchmark>> catalog, final Interruption interruption) {
@@ -99,10 +95,10 @@ final class BenchCommand implements Callable<Integer> {
             options.check("--disk-seconds", diskSeconds, 1, DISK_SECONDS_MAX);
         }
         final Effort effort = isSmoke ? Effort.SMOKE : isFull ? Effort.FULL : Effort.QUICK;
-        final Idling idling = idle.idling();
+
         final Runner runner = options.begin(
                 "Table of goals, effort=" + effort.name().toLowerCase(Locale.ROOT), isFull ? dated() : null);
-        chosen.forEach(benchmark -> runner.run(benchmark, effort, idling));
+        chosen.forEach(benchmark -> runner.run(benchmark, effort));
         return runner.finish();
     }
 

@@ -2,6 +2,7 @@ package io.fencegate.benchmarks;
 
 import io.fencegate.benchmarks.epsilon.EpsilonBenchmark;
 import io.fencegate.benchmarks.latency.DisturbedBenchmark;
+import io.fencegate.benchmarks.latency.JmhBenchmark;
 import io.fencegate.benchmarks.latency.MemberAllocationBenchmark;
 import io.fencegate.benchmarks.latency.OfferedLoadBenchmark;
 import io.fencegate.benchmarks.latency.RoundTripBenchmark;
@@ -13,7 +14,6 @@ import io.fencegate.benchmarks.logs.FollowBenchmark;
 import io.fencegate.benchmarks.logs.FollowedWriterBenchmark;
 import io.fencegate.benchmarks.logs.SmallReadBenchmark;
 import io.fencegate.benchmarks.logs.TakeOverBenchmark;
-import io.fencegate.benchmarks.peers.PeersBenchmark;
 import io.fencegate.benchmarks.proxy.ProxyBenchmark;
 import io.fencegate.benchmarks.recovery.RecoveryBenchmark;
 import io.fencegate.benchmarks.recovery.RestartBenchmark;
@@ -21,7 +21,6 @@ import io.fencegate.benchmarks.sequencer.AcquireBenchmark;
 import io.fencegate.benchmarks.steps.LockMemoryBenchmark;
 import io.fencegate.benchmarks.steps.MemoryBenchmark;
 import io.fencegate.benchmarks.steps.TableBenchmark;
-import io.fencegate.benchmarks.steps.write.StepsBenchmark;
 import io.fencegate.benchmarks.testbed.Installation;
 import io.fencegate.benchmarks.throughput.DiskBenchmark;
 import io.fencegate.benchmarks.throughput.ThroughputBenchmark;
@@ -116,7 +115,10 @@ final class Catalog {
                         List.of("P10"),
                         "time from gateway start to first response, with short and long journals and with many resources",
                         new RestartBenchmark()),
-                new NamedBenchmark("steps", "time and allocation of each step of a write", new StepsBenchmark()));
+                new NamedBenchmark(
+                        "jmh",
+                        "percentiles and allocation of a round trip over IPC and UDP, under JMH",
+                        new JmhBenchmark()));
     }
 
     private static List<NamedBenchmark> servers(final Installation checkout) {
@@ -132,11 +134,7 @@ final class Catalog {
                 new NamedBenchmark(
                         "proxy",
                         "redis-benchmark through the proxy against Redis, and the proxy's heap with 5,000 locks",
-                        new ProxyBenchmark(checkout)),
-                new NamedBenchmark(
-                        "others",
-                        "fenced writes and locks of Redis, PostgreSQL and others beside ours",
-                        new PeersBenchmark(checkout)));
+                        new ProxyBenchmark(checkout)));
     }
 
     private static List<NamedBenchmark> logs(final int diskSeconds) {

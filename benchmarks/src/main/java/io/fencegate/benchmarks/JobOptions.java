@@ -26,12 +26,14 @@ final class JobOptions {
 
     @Option(
             names = "--jobs",
+            required = true,
             split = ",",
             paramLabel = "JOB",
             description = "Measure whole jobs through the thread-safe API, against their goals: all, or some of cycle,"
                     + " everyday, cycle-3, everyday-3, cycle-synced, single-call,"
                     + " async, async-synced, threads, threads-synced,"
-                    + " write, starts, paced, one-core, write-tls, async-tls, own-locks, contended, contended-synced,"
+                    + " write, starts, paced, slow-synced, one-core, write-tls, async-tls, own-locks,"
+                    + " contended, contended-synced,"
                     + " connect, cli, idle. On three hosts: replicated, or some of idle-replicated,"
                     + " everyday-replicated, cycle-replicated, cost-replicated, single-call-replicated,"
                     + " write-replicated, large-replicated.")
@@ -42,7 +44,7 @@ final class JobOptions {
             split = ",",
             paramLabel = "PROFILE",
             description = "With --jobs, the profiles of Fencegate's server (default: laptop,pinned).")
-    private List<String> profiles;
+    private List<String> profiles = JobsSize.allProfiles();
 
     @Option(
             names = "--transports",
@@ -57,7 +59,7 @@ final class JobOptions {
             paramLabel = "SECONDS",
             description = "With --jobs, the longest warm-up of each system; it ends earlier once the JIT compilers"
                     + " have settled (default: " + WARM_UP_DEFAULT_S + ").")
-    private Integer warmUpSeconds;
+    private int warmUpSeconds = WARM_UP_DEFAULT_S;
 
     @Option(
             names = "--starts",
@@ -81,30 +83,21 @@ final class JobOptions {
 
     /** Returns whether a job on three hosts is chosen. */
     boolean hasCluster() {
-        return isChosen() && jobs().stream().anyMatch(ClusterBenchmark.jobs()::contains);
+        return jobs().stream().anyMatch(ClusterBenchmark.jobs()::contains);
     }
 
-    boolean isChosen() {
-        return jobs != null;
-    }
-
-    /** Refuses invalid values, and options that need {@code --jobs} without it. */
+    /** Refuses invalid values. */
     void check(final RunOptions options) {
         if (syncDelays != null && !hasCluster()) {
             throw options.wrong("--sync-delays needs a job on three hosts, such as --jobs replicated");
         }
-        if (!isChosen()) {
-            if (Stream.of(profiles, transports, warmUpSeconds, starts, checkout).anyMatch(Objects::nonNull)) {
-                throw options.wrong("--profiles, --transports, --warmup, --starts and --checkout need --jobs");
-            }
-            return;
-        }
+
         options.checkAmong(
                 "job",
                 jobs,
                 Stream.concat(Stream.of(ALL, REPLICATED), JobsSize.allJobs().stream())
                         .toList());
-        options.checkAmong("profile", profiles(), JobsSize.allProfiles());
+        options.checkAmong("profile", profiles, JobsSize.allProfiles());
         options.checkAmong(
                 "transport",
                 Objects.requireNonNullElse(transports, List.of()),
@@ -112,7 +105,7 @@ final class JobOptions {
         for (final int delay : syncDelays()) {
             options.check("--sync-delays", delay, 0, SYNC_DELAY_MAX_MS);
         }
-        options.check("--warmup", warmUpSeconds(), 0, WARM_UP_MAX_S);
+        options.check("--warmup", warmUpSeconds, 0, WARM_UP_MAX_S);
         options.check("--starts", Objects.requireNonNullElse(starts, 1), 1, STARTS_MAX);
         if (checkout != null && !Files.isDirectory(Build.jarsOf(checkout))) {
             throw options.wrong("--checkout=" + checkout + " is not a built checkout; run ./fencegate --version in it");
@@ -122,13 +115,13 @@ final class JobOptions {
     JobsSize size(final PeersSize blocks) {
         return new JobsSize(
                 jobs(),
-                profiles(),
+                profiles,
                 Stream.of(Transport.values())
                         .filter(transport -> transports == null || transports.contains(transport.toString()))
                         .toList(),
                 blocks,
                 Objects.requireNonNullElse(starts, 0),
-                Duration.ofSeconds(warmUpSeconds()),
+                Duration.ofSeconds(warmUpSeconds),
                 checkout == null ? List.of() : List.of(Build.of(checkout)));
     }
 
@@ -152,13 +145,5 @@ final class JobOptions {
 
     private List<Integer> syncDelays() {
         return Objects.requireNonNullElse(syncDelays, List.of(0, 5));
-    }
-
-    private List<String> profiles() {
-        return Objects.requireNonNullElse(profiles, JobsSize.allProfiles());
-    }
-
-    private int warmUpSeconds() {
-        return Objects.requireNonNullElse(warmUpSeconds, WARM_UP_DEFAULT_S);
     }
 }

@@ -1,28 +1,22 @@
 package io.fencegate.benchmarks;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.output.Terminal;
-import io.fencegate.benchmarks.peers.PeersBenchmark;
+import io.fencegate.benchmarks.peers.PeerSystem;
 import io.fencegate.benchmarks.peers.PeersSize;
 import io.fencegate.benchmarks.peers.ReplicatedBenchmark;
 import io.fencegate.benchmarks.peers.fleet.FleetBenchmark;
 import io.fencegate.benchmarks.peers.fleet.FleetStep;
 import io.fencegate.benchmarks.peers.jobs.ClusterBenchmark;
-import io.fencegate.benchmarks.peers.jobs.ClusterSize;
 import io.fencegate.benchmarks.peers.jobs.JobsBenchmark;
-import io.fencegate.benchmarks.peers.jobs.JobsSize;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Effort;
-import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.testbed.Installation;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,13 +27,9 @@ import picocli.CommandLine.Parameters;
         name = "peers",
         description = {
             "Compare fenced writes and locks with other systems.",
-            "The systems alternate in one run with the same payload, writer count and durability"
-                    + " class. A peer that is not installed is reported as skipped."
-                    + " One client acquires and releases each lock."
-                    + " Fencegate runs in its own process with the laptop and pinned profiles."
-                    + " Writes are sent back to back, and at 200 per second.",
-            "With --replicated, every system has three members and syncs each write. Blocking and pipelined"
-                    + " writes are measured, and no locks.",
+            "The systems alternate in one run, with the same load and durability. A peer that benchmarks/peers/install"
+                    + " has not installed is reported as skipped.",
+            "With --replicated, every system has three members and syncs each write of a pipelined writer.",
             "With --jobs, whole jobs such as lock, write and unlock are compared with Redis and Valkey, and a contended"
                     + " lock and three hosts with etcd and ZooKeeper.",
             "With --fleet, thousands of clients hold locks over TLS while the three servers are killed and restarted."
@@ -52,40 +42,24 @@ import picocli.CommandLine.Parameters;
 final class PeersCommand implements Callable<Integer> {
     private static final double SECONDS_MIN = 0.01;
     private static final double SECONDS_MAX = 600;
+    private static final int LENGTH_MIN = 16;
+    private static final int LENGTH_MAX = 8192;
 
     private final Terminal terminal;
 
     @Mixin
     private final RunOptions options;
 
-    @Mixin
-    private JobOptions jobs;
+    @ArgGroup(multiplicity = "1")
+    private Mode mode;
 
     @Parameters(
             arity = "0..*",
             paramLabel = "NAME",
-            description = "Systems to compare with: redis, valkey, postgresql, etcd, zookeeper, hazelcast, bookkeeper"
-                    + "; with --replicated: echo, etcd, zookeeper; with --jobs: redis, valkey, etcd, zookeeper"
-                    + ", or fencegate for no peer; with --fleet: fencegate, zookeeper (default: all).")
+            description =
+                    "Systems to compare with. With --jobs: redis, valkey, etcd, zookeeper, or fencegate for no peer;"
+                            + " with --replicated: echo, etcd, zookeeper; with --fleet: fencegate, zookeeper (default: all).")
     private List<String> names = List.of();
-
-    @Option(
-            names = "--writers",
-            split = ",",
-            description = "Numbers of concurrent blocking writers, each with its own connection (default: 1,16; with"
-                    + " --replicated, 1).")
-    private List<Integer> writers;
-
-    @Option(
-            names = "--replicated",
-            description = "Compare a replicated gateway with an echoing Aeron Cluster, etcd and ZooKeeper.")
-    private boolean isReplicated;
-
-    @Option(
-            names = "--window",
-            split = ",",
-            description = "With --replicated, numbers of pending writes of the pipelined writer (default: 64,1000).")
-    private List<Integer> windows;
 
     @Option(
             names = "--length",
@@ -99,23 +73,6 @@ final class PeersCommand implements Callable<Integer> {
             description = "Total measurement time in seconds for each system in a result row (default:"
                     + " ${DEFAULT-VALUE}).")
     private double seconds;
-
-    @Option(
-            names = "--install",
-            description =
-                    "First install the peers: Debian packages with apt-get, which needs root, Valkey with micromamba,"
-                            + " and libraries from Maven Central.")
-    private boolean isInstall;
-
-    @Option(
-            names = "--fleet",
-            split = ",",
-            paramLabel = "STEP[=N]",
-            description = "Run these steps in order on one cluster. With their defaults, they are: connect=2000,"
-                    + " redis=8000 and udp=20 clients; idle=10 seconds; kill=1, kill-follower=1, freeze=1 and"
-                    + " restart=1 times; election=1000 candidates; churn=900 seconds; bulk=4 writers;"
-                    + " burst=40000 acquires.")
-    private List<String> fleet;
 
     @Option(
             names = "--logs",
@@ -132,110 +89,102 @@ final class PeersCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         check();
-        final List<String> chosen = names.isEmpty() ? known() : names;
-        final List<String> installable =
-                chosen.stream().filter(PeersSize.allNames()::contains).toList();
-        if (isInstall && !installable.isEmpty()) {
-            install(installable);
-        }
-        final Runner runner = options.begin(isReplicated ? "Replicated peers" : "Peers");
-        final Benchmark comparison = fleet != null
-                ? new FleetBenchmark(
-                        Installation.ofCheckout(), chosen, FleetStep.parse(fleet), logs, terminal::printNotice)
-                : benchmark(PeersSize.of(chosen, writers(), length, seconds));
-        runner.run(new NamedBenchmark("peers", "the comparison with peers", comparison), Effort.FULL, Idling.fitting());
-        if (jobs.hasCluster()) {
-            final ClusterSize size = jobs.clusterSize(PeersSize.of(chosen, writers(), length, seconds));
-            final Benchmark hosts = new ClusterBenchmark(Installation.ofCheckout(), size, logs, terminal::printNotice);
-            runner.run(new NamedBenchmark("hosts", "the jobs on three hosts", hosts), Effort.FULL, Idling.fitting());
-        }
-        return runner.finish(PeersBenchmark.CHART);
+        final PeersSize size = PeersSize.of(names.isEmpty() ? known() : names, length, seconds);
+        final List<NamedBenchmark> benchmarks = benchmarks(size);
+        final Runner runner = options.begin("Peers");
+        benchmarks.forEach(benchmark -> runner.run(benchmark, Effort.FULL));
+        return runner.finish();
     }
 
-    private Benchmark benchmark(final PeersSize size) {
+    private List<NamedBenchmark> benchmarks(final PeersSize size) {
         final Installation checkout = Installation.ofCheckout();
-        if (jobs.isChosen()) {
-            return new JobsBenchmark(checkout, jobs.size(size));
+        if (mode.fleet != null) {
+            final Benchmark fleet =
+                    new FleetBenchmark(checkout, size.names(), fleetSteps(), logs, terminal::printNotice);
+            return List.of(new NamedBenchmark("fleet", "the fleet of clients", fleet));
         }
-        return isReplicated ? new ReplicatedBenchmark(checkout, size, windows()) : new PeersBenchmark(checkout, size);
+        if (mode.replicated != null) {
+            final Benchmark members = new ReplicatedBenchmark(checkout, size, mode.replicated.windows);
+            return List.of(new NamedBenchmark("replicated", "the replicated gateway", members));
+        }
+        final NamedBenchmark single =
+                new NamedBenchmark("jobs", "the jobs on one host", new JobsBenchmark(checkout, mode.jobs.size(size)));
+        if (!mode.jobs.hasCluster()) {
+            return List.of(single);
+        }
+        final Benchmark hosts =
+                new ClusterBenchmark(checkout, mode.jobs.clusterSize(size), logs, terminal::printNotice);
+        return List.of(single, new NamedBenchmark("hosts", "the jobs on three hosts", hosts));
     }
 
     private List<String> known() {
-        if (fleet != null) {
+        if (mode.fleet != null) {
             return FleetBenchmark.SYSTEMS;
         }
-        if (jobs.isChosen()) {
-            return Stream.concat(JobsSize.allPeers().stream(), Stream.of("fencegate"))
-                    .toList();
-        }
-        return isReplicated ? ReplicatedBenchmark.names() : PeersSize.allNames();
-    }
-
-    private List<Integer> writers() {
-        return Objects.requireNonNullElse(writers, isReplicated ? List.of(1) : List.of(1, 16));
-    }
-
-    private List<Integer> windows() {
-        return Objects.requireNonNullElse(windows, List.of(64, 1000));
+        return mode.replicated != null
+                ? ReplicatedBenchmark.NAMES
+                : Stream.concat(PeerSystem.NAMES.stream(), Stream.of("fencegate"))
+                        .toList();
     }
 
     private void check() {
-        if (jobs.isChosen() && (isReplicated || writers != null)) {
-            throw options.wrong("--jobs cannot be combined with --replicated or --writers");
-        }
-        jobs.check(options);
-        checkFleet();
         options.checkAmong("peer", names, known());
-        if (windows != null && !isReplicated) {
-            throw options.wrong("--window needs --replicated");
+        if (mode.jobs != null) {
+            mode.jobs.check(options);
         }
-        for (final int window : windows()) {
-            options.check("--window", window, 1, ReplicatedBenchmark.WINDOW_MAX);
+        if (mode.replicated != null) {
+            mode.replicated.windows.forEach(
+                    window -> options.check("--window", window, 1, ReplicatedBenchmark.WINDOW_MAX));
         }
-        for (final int count : writers()) {
-            options.check("--writers", count, 1, PeersSize.WRITERS_MAX);
+        if (logs != null && mode.fleet == null && (mode.jobs == null || !mode.jobs.hasCluster())) {
+            throw options.wrong("--logs needs --fleet or a job on three hosts");
         }
-        options.check("--length", length, PeersSize.LENGTH_MIN, PeersSize.LENGTH_MAX);
+        options.check("--length", length, LENGTH_MIN, LENGTH_MAX);
         if (!(seconds >= SECONDS_MIN && seconds <= SECONDS_MAX)) {
             throw options.wrong("--seconds=" + seconds + " is out of range: " + SECONDS_MIN + " to " + SECONDS_MAX);
         }
     }
 
-    private void checkFleet() {
-        if (fleet == null) {
-            if (logs != null && !jobs.hasCluster()) {
-                throw options.wrong("--logs needs --fleet or a job on three hosts");
-            }
-            return;
-        }
-        if (jobs.isChosen() || isReplicated || writers != null) {
-            throw options.wrong("--fleet cannot be combined with --jobs, --replicated or --writers");
-        }
+    private List<FleetStep> fleetSteps() {
         try {
-            FleetStep.parse(fleet);
+            return FleetStep.parse(mode.fleet);
         } catch (final IllegalArgumentException invalid) {
             throw options.wrong(invalid.getMessage());
         }
     }
 
-    private static void install(final List<String> chosen) throws IOException {
-        final List<String> command = new ArrayList<>();
-        command.add(Installation.home().resolve("benchmarks/peers/install").toString());
-        command.addAll(chosen);
-        // Its words go where errors go: what is printed here is the result.
-        final Process process = new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        try {
-            if (process.waitFor() != 0) {
-                throw new CommandException(
-                        ExitCode.USAGE, "the peers could not be installed: " + String.join(" ", command));
-            }
-        } catch (final InterruptedException stopped) {
-            process.destroy();
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while installing the peers", stopped);
-        }
+    /** The comparisons, of which one is chosen. */
+    private static final class Mode {
+        @ArgGroup(exclusive = false)
+        private JobOptions jobs;
+
+        @ArgGroup(exclusive = false)
+        private Replicated replicated;
+
+        @Option(
+                names = "--fleet",
+                split = ",",
+                paramLabel = "STEP[=N]",
+                description = "Run these steps in order on one cluster. With their defaults, they are: connect=2000,"
+                        + " redis=8000 and udp=20 clients; idle=10 seconds; kill=1, kill-follower=1, freeze=1 and"
+                        + " restart=1 times; election=1000 candidates; semaphore=1000 waiters; churn=900 seconds;"
+                        + " bulk=4 writers; burst=40000 acquires.")
+        private List<String> fleet;
+    }
+
+    /** The options of {@code --replicated}. */
+    private static final class Replicated {
+        @Option(
+                names = "--replicated",
+                required = true,
+                description = "Compare a replicated gateway with an echoing Aeron Cluster, etcd and ZooKeeper.")
+        private boolean isChosen;
+
+        @Option(
+                names = "--window",
+                split = ",",
+                paramLabel = "N",
+                description = "With --replicated, numbers of pending writes (default: 64,1000,1).")
+        private List<Integer> windows = List.of(64, 1000, 1);
     }
 }

@@ -30,32 +30,26 @@ final class Runner {
     }
 
     /** Runs a benchmark. A failure becomes rows too, so that the next benchmark still runs. */
-    void run(final NamedBenchmark named, final Effort effort, final Idling idling) {
+    void run(final NamedBenchmark named, final Effort effort) {
         report.add(
-                interruption.isStopped()
-                        ? named.unmeasured(Outcome.SKIPPED, Run.NOT_STARTED)
-                        : measure(named, effort, idling));
+                interruption.isStopped() ? named.unmeasured(Outcome.SKIPPED, Run.NOT_STARTED) : measure(named, effort));
     }
 
     /** Prints the report, and returns the exit code. */
     int finish() {
-        return finish(null);
-    }
-
-    /** Like {@link #finish()}, but prints the table of this name instead of the rows, if a benchmark left one. */
-    int finish(final String table) {
-        report.print(table);
+        report.print();
         if (report.hasFailure()) {
             return ExitCode.VIOLATION.code();
         }
         return interruption.isStopped() ? Interruption.EXIT_CODE : ExitCode.DONE.code();
     }
 
-    private List<Measure> measure(final NamedBenchmark named, final Effort effort, final Idling idling) {
+    private List<Measure> measure(final NamedBenchmark named, final Effort effort) {
         final String title = "measuring " + named.name();
         try (Progress progress = Progress.start(terminal, title)) {
             final Consumer<String> onStep = step -> progress.update(title + ": " + step);
-            return named.benchmark().run(new Run(directory, effort, idling, report, interruption::isStopped, onStep));
+            return named.benchmark()
+                    .run(new Run(directory, effort, Idling.fitting(), report, interruption::isStopped, onStep));
         } catch (final Exception failure) {
             return named.unmeasured(Outcome.FAILED, Run.reasonOf(failure));
         }

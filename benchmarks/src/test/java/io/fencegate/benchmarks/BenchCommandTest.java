@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.output.Terminal;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.run.Benchmark;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.harness.Spread;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -96,7 +96,7 @@ class BenchCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"nothing", "--smoke --full", "--idle sleep", "--nothing"})
+    @ValueSource(strings = {"nothing", "--smoke --full", "--nothing"})
     void wrongUsageIsOneSentenceAndExitCodeTwo(final String words) {
         assertEquals(2, bench(List.of(benchmark("first", "P1", run -> List.of(SLOW))), words.split(" ")));
         assertEquals(1, err().lines().count(), err());

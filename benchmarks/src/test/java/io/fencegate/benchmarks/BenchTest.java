@@ -24,27 +24,14 @@ class BenchTest {
     @ValueSource(
             strings = {
                 "nothing",
-                "jmh --forks 0",
-                "jmh --iteration x",
-                "jmh nosuchstep",
                 "ipc --blocks 0",
-                "ipc --idle sleep",
                 "logs --disk-seconds 0",
-                "latency --transport tcp",
-                "latency --length 8",
-                "latency --length 65537",
-                "latency --writers 0",
-                "latency --writers 1,1025",
-                "latency --durability none",
-                "latency --rate 0",
-                "latency --seconds 0",
-                "latency --idle sleep",
-                "peers echo",
+                "peers",
                 "peers --window 8",
                 "peers --jobs nothing",
-                "peers --jobs cycle postgresql",
+                "peers --jobs cycle echo",
                 "peers --jobs cycle --replicated",
-                "peers --jobs cycle --writers 2",
+                "peers --jobs cycle --window 2",
                 "peers --jobs cycle --profiles server",
                 "peers --jobs cycle --transports tcp",
                 "peers --jobs cycle --warmup -1",
@@ -66,10 +53,6 @@ class BenchTest {
                 "peers --replicated redis",
                 "peers --replicated --window 0",
                 "peers --replicated --window 1025",
-                "sequencer --nodes 2",
-                "sequencer --sync 2",
-                "sequencer --messages 0",
-                "sequencer --messages x"
             })
     void wrongUsageIsOneSentenceAndExitCodeTwo(final String words) {
         assertEquals(2, bench(words.split(" ")));

@@ -1,6 +1,7 @@
 package io.fencegate.benchmarks.epsilon;
 
-import io.fencegate.benchmarks.local.ResponseTimeout;
+import io.fencegate.benchmarks.driver.Pace;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.run.Benchmark;
@@ -9,11 +10,11 @@ import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * P6: the writes that a gateway process accepts with a heap of 128 MiB and no garbage collection. Whatever it allocates
@@ -24,8 +25,6 @@ import java.util.OptionalLong;
  */
 public final class EpsilonBenchmark implements Benchmark {
     private static final int MESSAGE_LENGTH = 64;
-    private static final int TURNS_PER_LOOK = 256;
-    private static final long WRITES_PER_TELL = 250_000;
 
     private final DiskSpace diskSpace;
     private final long wanted;
@@ -54,15 +53,14 @@ public final class EpsilonBenchmark implements Benchmark {
         }
     }
 
-    private static EpsilonResult feed(final Run run, final EpsilonGateway gateway, final long wanted)
-            throws IOException {
+    private static EpsilonResult feed(final Run run, final EpsilonGateway gateway, final long wanted) throws Exception {
         try (FencegateClient client = FencegateClient.connect(
                         ClientConfig.of(gateway.aeronDirectory()).withGateway(gateway.channel()));
                 WriteStream stream = new WriteStream(client, "benchmarks/epsilon", MESSAGE_LENGTH)) {
-            final ResponseTimeout timeout = new ResponseTimeout(run.idling().strategy());
-            final boolean first = pump(run, gateway, stream, timeout, wanted / EpsilonResult.FIRST_PART);
+
+            final boolean first = pump(run, gateway, stream, wanted / EpsilonResult.FIRST_PART);
             final OptionalLong heapAtFirst = first ? gateway.heap().used() : OptionalLong.empty();
-            final boolean all = first && pump(run, gateway, stream, timeout, wanted);
+            final boolean all = first && pump(run, gateway, stream, wanted);
             if (all) {
                 stream.verifyLast();
             }
@@ -89,26 +87,24 @@ public final class EpsilonBenchmark implements Benchmark {
     }
 
     /** Writes until so many are acknowledged. Returns false if the gateway died or the run was stopped first. */
-    private static boolean pump(
-            final Run run,
-            final EpsilonGateway gateway,
-            final WriteStream stream,
-            final ResponseTimeout timeout,
-            final long last) {
-        long toldAt = stream.acknowledged();
-        int turns = 0;
-        while (stream.acknowledged() < last) {
-            final int workCount = stream.pump(last);
-            turns++;
-            if (turns % TURNS_PER_LOOK == 0 && (run.isStopped() || !gateway.isAlive())) {
-                return false;
+    private static boolean pump(final Run run, final EpsilonGateway gateway, final WriteStream stream, final long last)
+            throws Exception {
+        final BooleanSupplier stopped = () -> {
+            if (!gateway.isAlive()) {
+                throw new WrongResponseException("the gateway died");
             }
-            if (stream.acknowledged() - toldAt >= WRITES_PER_TELL) {
-                toldAt = stream.acknowledged();
-                run.reportProgress(toldAt + " writes");
+            run.reportProgress(stream.acknowledged() + " writes");
+            return run.isStopped();
+        };
+        try {
+            run.idling()
+                    .driver(stream, new Pace.Saturating(), stopped)
+                    .run(last - stream.acknowledged(), Long.MAX_VALUE);
+        } catch (final WrongResponseException wrong) {
+            if (gateway.isAlive()) {
+                throw wrong;
             }
-            timeout.after(workCount);
         }
-        return true;
+        return stream.acknowledged() == last;
     }
 }

@@ -1,7 +1,8 @@
 package io.fencegate.benchmarks.latency;
 
-import io.fencegate.benchmarks.latency.loop.LoopResult;
-import io.fencegate.benchmarks.latency.loop.OpenLoop;
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.LoadDriver;
+import io.fencegate.benchmarks.driver.Pace;
 import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.SystemConfig;
@@ -19,6 +20,7 @@ import io.fencegate.harness.Paired;
 import io.fencegate.journal.JournalConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -44,9 +46,6 @@ public final class DisturbedBenchmark implements Benchmark {
     private static final String ID = "P12";
     private static final long RATE = 20_000;
 
-    /** Threads that sleep do not hold the rate: then an eighth as many messages leave, each eight times as long. */
-    private static final int FEWER_ASLEEP = 8;
-
     /** A block from which more was stolen shows the host rather than the journal. */
     private static final long STOLEN_MAX_MS = 10;
 
@@ -69,7 +68,7 @@ public final class DisturbedBenchmark implements Benchmark {
     private static final Names NAMES = new Names("disturbed", "undisturbed");
 
     /** The latencies of a block, and the milliseconds that the hypervisor took from all cores meanwhile. */
-    private record Block(LoopResult result, long stolenMs) {}
+    private record Sample(Block result, long stolenMs) {}
 
     /**
      * A kind of disturbance.
@@ -97,15 +96,11 @@ public final class DisturbedBenchmark implements Benchmark {
 
     @Override
     public List<Measure> run(final Run run) throws Exception {
-        final Idling idling =
-                run.idling() == Idling.SPIN && Runtime.getRuntime().availableProcessors() < CORES_WANTED
-                        ? Idling.YIELD
-                        : run.idling();
+        final Idling idling = run.idling().forThreads(CORES_WANTED);
         final List<Measure> rows = new ArrayList<>();
         try (Scratch scratch = run.scratch();
                 InProcessDriver driver = InProcessDriver.launch(Transport.IPC)) {
-            final SystemConfig config =
-                    SystemConfig.of(driver, scratch.directory(), Case.SYNC.messageLength() * fewer(idling), idling);
+            final SystemConfig config = SystemConfig.of(driver, scratch.directory(), Case.SYNC.messageLength(), idling);
             try (InProcessGateway gateway = InProcessGateway.withOwnSessions(config)) {
                 driver.take();
                 rows.addAll(measure(run, idling, Case.SYNC, Disturbance.sync(gateway.journal()), gateway, gateway));
@@ -127,7 +122,7 @@ public final class DisturbedBenchmark implements Benchmark {
         try (Scratch scratch = run.scratch();
                 InProcessDriver driver = InProcessDriver.launch(Transport.IPC);
                 InProcessDriver steadyDriver = InProcessDriver.launch(Transport.IPC)) {
-            final int length = changes.messageLength() * fewer(idling);
+            final int length = changes.messageLength();
             final SystemConfig config =
                     SystemConfig.of(driver, scratch.directory(), length, idling).withSegments(segmentLength);
             final SystemConfig steadyConfig = SystemConfig.of(
@@ -158,40 +153,38 @@ public final class DisturbedBenchmark implements Benchmark {
             final InProcessGateway undisturbed)
             throws Exception {
         run.reportProgress(disturbed.name());
-        final long rate = RATE / fewer(idling);
-        // Blocks are short and never cut short; the turns end when the run is stopped.
-        final OpenLoop loop = new OpenLoop(rate, idling.strategy(), () -> false);
+
         final long blockNs = Math.max(
                 TimeUnit.MILLISECONDS.toNanos(run.byEffort(100, 500, 1_500)),
                 TimeUnit.SECONDS.toNanos(disturbed.messagesMin()) / RATE);
         final int blocks = disturbed == Case.SEGMENTS ? SEGMENTS_BLOCKS : run.byEffort(1, 10, 12);
         final long[] done = {0};
-        final Paired<Block> pairs = run.rounds(warmUpBlocks(run, disturbed), blocks)
+        final Paired<Sample> pairs = run.rounds(warmUpBlocks(run, disturbed), blocks)
                 .compare(
                         () -> {
                             disturbance.begin();
                             try {
-                                return block(loop, gateway, blockNs);
+                                return block(idling, gateway, blockNs);
                             } finally {
                                 done[0] += disturbance.end();
                             }
                         },
-                        () -> block(loop, undisturbed, blockNs));
+                        () -> block(idling, undisturbed, blockNs));
         run.save(
                 "disturbed-" + disturbed.name(),
                 NAMES,
                 pairs,
                 block -> block.result().histogram());
-        final String what = "write, IPC, " + disturbed.messageLength() * fewer(idling) + " B, open loop at " + rate
-                + "/s, while " + disturbed.words();
-        final String note = "idle=" + idling + " messagesInBlock=" + blockNs * rate / 1_000_000_000L + " "
+        final String what = "write, IPC, " + disturbed.messageLength() + " B, open loop at " + RATE + "/s, while "
+                + disturbed.words();
+        final String note = "idle=" + idling + " messagesInBlock=" + blockNs * RATE / 1_000_000_000L + " "
                 + disturbed.counted() + "=" + done[0];
-        final Paired<Block> whole = pairs.where(block -> block.stolenMs() <= STOLEN_MAX_MS);
+        final Paired<Sample> whole = pairs.where(block -> block.stolenMs() <= STOLEN_MAX_MS);
         final List<Measure> rows = new ArrayList<>();
         for (final double percentile : PERCENTILES) {
-            rows.add(row(pairs, what, rate, percentile).withNote(note));
+            rows.add(row(pairs, what, percentile).withNote(note));
             if (!whole.isEmpty() && whole.subjects().size() < pairs.subjects().size()) {
-                rows.add(row(whole, what + ", and the host leaves the cores alone", rate, percentile)
+                rows.add(row(whole, what + ", and the host leaves the cores alone", percentile)
                         .withNote("pairs=" + whole.subjects().size() + " of "
                                 + pairs.subjects().size() + " stolenMs<=" + STOLEN_MAX_MS));
             }
@@ -199,31 +192,27 @@ public final class DisturbedBenchmark implements Benchmark {
         return rows;
     }
 
-    private static int fewer(final Idling idling) {
-        return idling == Idling.BACKOFF ? FEWER_ASLEEP : 1;
-    }
-
-    private static Block block(final OpenLoop loop, final InProcessGateway gateway, final long blockNs) {
+    /** Blocks are short, and are not cut short when the run is stopped. */
+    private static Sample block(final Idling idling, final InProcessGateway gateway, final long blockNs)
+            throws Exception {
+        final LoadDriver driver = idling.driver(gateway, new Pace.Open(RATE), () -> false);
         final long stolenBeforeMs = StolenTime.totalMs();
         gateway.resume();
         try {
-            loop.run(gateway, blockNs);
+            driver.run(Long.MAX_VALUE, blockNs);
         } finally {
             gateway.pause();
         }
-        return new Block(loop.result(), StolenTime.totalMs() - stolenBeforeMs);
+        return new Sample(driver.result(), StolenTime.totalMs() - stolenBeforeMs);
     }
 
-    private static Measure row(
-            final Paired<Block> pairs, final String words, final long rate, final double percentile) {
+    private static Measure row(final Paired<Sample> pairs, final String words, final double percentile) {
         final String what = words + ": p" + percentile;
-        final String missed = Stream.concat(pairs.baselines().stream(), pairs.subjects().stream())
-                .map(block -> block.result().missed(rate))
-                .filter(reason -> !reason.isEmpty())
-                .findFirst()
-                .orElse("");
-        if (!missed.isEmpty()) {
-            return Measure.failed(ID, what, Goal.reported(), missed)
+        final Optional<String> missed = Stream.concat(pairs.baselines().stream(), pairs.subjects().stream())
+                .flatMap(block -> block.result().missed(RATE).stream())
+                .findFirst();
+        if (missed.isPresent()) {
+            return Measure.failed(ID, what, Goal.reported(), missed.get())
                     .withNote("seen all the same, medians in ns: disturbed="
                             + pairs.subject(block -> at(block, percentile)).median() + " undisturbed="
                             + pairs.baseline(block -> at(block, percentile)).median());
@@ -231,8 +220,8 @@ public final class DisturbedBenchmark implements Benchmark {
         return Measure.ratio(ID, what, Goal.reported(), pairs, block -> at(block, percentile), NAMES, "ns");
     }
 
-    private static double at(final Block block, final double percentile) {
-        return block.result().histogram().getValueAtPercentile(percentile);
+    private static double at(final Sample block, final double percentile) {
+        return block.result().nanosAt(percentile);
     }
 
     /** The first segment changes run new code, and the JIT compiler then needs a core. */

@@ -1,20 +1,21 @@
 package io.fencegate.benchmarks.latency;
 
 import io.aeron.driver.MediaDriver;
+import io.fencegate.benchmarks.driver.LoadDriver;
+import io.fencegate.benchmarks.driver.Pace;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.latency.system.LocalMembers;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.IdleStrategy;
 
 /**
  * P5 for a replicated gateway: the bytes that the service threads of three members in this JVM allocate per write, with
@@ -47,19 +48,21 @@ public final class MemberAllocationBenchmark implements Benchmark {
     }
 
     private static List<Measure> measure(
-            final Run run, final LocalMembers members, final WriteStream stream, final int window) {
+            final Run run, final LocalMembers members, final WriteStream stream, final int window) throws Exception {
+        final LoadDriver driver = new LoadDriver(
+                stream, new Pace.Closed(window, 0), ClientConfig.IDLE_STRATEGIES_DEFAULT.get()::idle, () -> false);
         final Size size = run.byEffort(new Size(1, 2, 50), new Size(10, 10, 1_000), new Size(20, 10, 2_000));
         final int writes = window == 1 ? size.writes() : size.writes() * Size.PIPELINED_FACTOR;
         boolean isClean = false;
         for (int i = 0; i < size.warmupsMax() && !isClean && !run.isStopped(); i++) {
             run.reportProgress("warming up, window=" + window);
-            final Block block = block(members, stream, writes, window);
+            final Block block = block(members, driver, writes);
             isClean = block.leaderBytes() + block.followerBytes() == 0;
         }
         final List<Block> blocks = new ArrayList<>();
         while (blocks.size() < size.blocks() && !run.isStopped()) {
             run.reportProgress("window=" + window);
-            blocks.add(block(members, stream, writes, window));
+            blocks.add(block(members, driver, writes));
         }
         final String what = "allocation per replicated write, window=" + window + ", on the service ";
         return List.of(
@@ -73,13 +76,12 @@ public final class MemberAllocationBenchmark implements Benchmark {
                         Block::writes));
     }
 
-    private static Block block(
-            final LocalMembers members, final WriteStream stream, final int writes, final int window) {
+    private static Block block(final LocalMembers members, final LoadDriver driver, final int writes) throws Exception {
         final int leader = members.leader();
         final List<Allocations> threads =
                 members.serviceThreads().stream().map(Allocations::new).toList();
         threads.forEach(Allocations::begin);
-        write(stream, writes, window);
+        driver.run(writes, Long.MAX_VALUE);
         members.awaitApplied();
         threads.forEach(Allocations::end);
         if (leader < 0 || members.leader() != leader) {
@@ -91,15 +93,6 @@ public final class MemberAllocationBenchmark implements Benchmark {
                 writes,
                 leaderBytes,
                 threads.stream().mapToLong(Allocations::ofOther).sum() - leaderBytes);
-    }
-
-    /** The writer's own timeout ends the loop if the gateway stops responding. */
-    private static void write(final WriteStream stream, final int writes, final int window) {
-        final IdleStrategy idle = ClientConfig.IDLE_STRATEGIES_DEFAULT.get();
-        final long last = stream.offered() + writes;
-        while (stream.acknowledged() < last) {
-            idle.idle(stream.offerUpTo(Math.min(last, stream.acknowledged() + window)) + stream.poll());
-        }
     }
 
     private record Block(long writes, long leaderBytes, long followerBytes) {}

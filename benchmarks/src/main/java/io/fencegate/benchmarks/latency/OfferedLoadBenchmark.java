@@ -1,13 +1,13 @@
 package io.fencegate.benchmarks.latency;
 
-import io.fencegate.benchmarks.latency.loop.LoopResult;
-import io.fencegate.benchmarks.latency.loop.OpenLoop;
-import io.fencegate.benchmarks.latency.system.PackagedWriter;
-import io.fencegate.benchmarks.local.SystemUnderTest;
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.LoadDriver;
+import io.fencegate.benchmarks.driver.Pace;
+import io.fencegate.benchmarks.driver.SystemUnderTest;
+import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Effort;
@@ -16,12 +16,11 @@ import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.testbed.Installation;
 import io.fencegate.benchmarks.testbed.Testbed;
-import io.fencegate.storage.durability.Durability;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +39,7 @@ public final class OfferedLoadBenchmark implements Benchmark {
     }
 
     @Override
-    public List<Measure> run(final Run run) throws IOException {
+    public List<Measure> run(final Run run) throws Exception {
         final String profile = Runtime.getRuntime().availableProcessors() < 2 ? "laptop" : "pinned";
         final List<Measure> rows = new ArrayList<>();
         for (final Transport transport : Transport.values()) {
@@ -49,50 +48,57 @@ public final class OfferedLoadBenchmark implements Benchmark {
             }
             try (Testbed testbed = new Testbed(installation, run)) {
                 final FencegateServer server = testbed.startServer(profile, false);
-                final SystemUnderTest subject = testbed.add(new PackagedWriter(
-                        testbed.client(server, transport), transport, RoundTripBenchmark.MESSAGE_LENGTH));
+                final SystemUnderTest subject = testbed.add(WriteStream.leased(
+                        testbed.client(server, transport), "benchmarks/load", RoundTripBenchmark.MESSAGE_LENGTH));
                 testbed.add(new PinnedLayout(run)).apply();
-                rows.addAll(sweep(
-                        run, subject, new Load(transport, RoundTripBenchmark.MESSAGE_LENGTH, 1, Durability.PROCESS)));
+                rows.addAll(sweep(run, subject, transport));
             }
         }
         return rows;
     }
 
-    private static List<Measure> sweep(final Run run, final SystemUnderTest subject, final Load load) {
-        final long periodNs = TimeUnit.MILLISECONDS.toNanos(run.byEffort(20, 500, 2_000));
+    private static List<Measure> sweep(final Run run, final SystemUnderTest subject, final Transport transport)
+            throws Exception {
         final List<Measure> rows = new ArrayList<>();
         final Map<String, SortedMap<Long, Long>> curves = new LinkedHashMap<>();
         for (int i = 0; i < WARMUP_PERIODS; i++) {
-            offer(run, subject, WARMUP_RATE, periodNs);
+            offer(run, subject, WARMUP_RATE);
         }
         for (final long rate : run.effort() == Effort.SMOKE ? RATES.subList(0, 2) : RATES) {
-            run.reportProgress(load.what(rate));
-            final LoopResult result = offer(run, subject, rate, periodNs);
-            final Measure row = LoadRun.evaluate(load, rate, result, run.isStopped());
+            final String what = "write round trip, " + transport.name() + ", 64 B, open loop at " + rate + "/s";
+            run.reportProgress(what);
+            final Block block = offer(run, subject, rate);
             for (final String percentile : List.of("50", "99", "99.9")) {
                 curves.computeIfAbsent("p" + percentile, name -> new TreeMap<>())
-                        .put(rate, result.histogram().getValueAtPercentile(Double.parseDouble(percentile)));
+                        .put(rate, (long) block.nanosAt(Double.parseDouble(percentile)));
             }
-            rows.add(row.outcome() == Outcome.FAILED ? saturated(load, rate, result) : row);
-            if (row.outcome() != Outcome.REPORTED) {
+            rows.add(row(what, rate, block, run.isStopped()));
+            if (run.isStopped() || block.missed(rate).isPresent()) {
                 break;
             }
         }
-        run.results().curves("load-" + load.transport(), curves);
+        run.results().curves("load-" + transport, curves);
         return rows;
     }
 
-    /** A missed rate is this benchmark's expected end, not a failure. */
-    private static Measure saturated(final Load load, final long rate, final LoopResult result) {
-        return Measure.value("", load.what(rate), Goal.reported(), new Figure("achieved", result.rate(), "writes/s"))
-                .withNote("saturated");
+    private static Block offer(final Run run, final SystemUnderTest subject, final long rate) throws Exception {
+        final LoadDriver driver = run.idling().driver(subject, new Pace.Open(rate), run.stopped());
+        driver.run(Long.MAX_VALUE, TimeUnit.MILLISECONDS.toNanos(run.byEffort(20, 500, 2_000)));
+        return driver.result();
     }
 
-    private static LoopResult offer(
-            final Run run, final SystemUnderTest subject, final long rate, final long durationNs) {
-        final OpenLoop loop = new OpenLoop(rate, run.idling().strategy(), run::isStopped);
-        loop.run(subject, durationNs);
-        return loop.result();
+    /** A missed rate is this benchmark's expected end. Its row has no latencies, because they depend on the duration. */
+    static Measure row(final String what, final long rate, final Block block, final boolean isStopped) {
+        final List<Figure> figures = new ArrayList<>();
+        final Optional<String> missed = block.missed(rate);
+        if (missed.isEmpty()) {
+            figures.addAll(Figure.percentiles(block::nanosAt));
+        }
+        figures.add(new Figure("achieved", block.rate(), "writes/s"));
+        final Measure row = Measure.value("", what, Goal.reported(), figures.toArray(Figure[]::new));
+        if (isStopped) {
+            return row.partial("stopped after messages=" + block.exchanges());
+        }
+        return missed.map(reason -> row.withNote("saturated; " + reason)).orElse(row);
     }
 }

@@ -1,12 +1,13 @@
 package io.fencegate.benchmarks.latency;
 
-import io.fencegate.benchmarks.latency.loop.ClosedLoop;
-import io.fencegate.benchmarks.latency.loop.LoopResult;
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.LoadDriver;
+import io.fencegate.benchmarks.driver.Pace;
+import io.fencegate.benchmarks.driver.SystemUnderTest;
 import io.fencegate.benchmarks.latency.system.EchoBaseline;
 import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.SystemConfig;
-import io.fencegate.benchmarks.local.SystemUnderTest;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
@@ -86,63 +87,59 @@ public final class RoundTripBenchmark implements Benchmark {
 
     private List<Measure> measure(final Run run, final InProcessGateway gateway, final EchoBaseline baseline)
             throws Exception {
-        final int messages = messages(run);
-        // A block takes a second at most: it is not cut short, and the turns end behind it.
-        final ClosedLoop loop = new ClosedLoop(run.idling().strategy(), () -> false);
         final Allocations allocations = new Allocations(gateway.eventLoop());
-        warmUp(run, loop, gateway, baseline, allocations);
-        final Paired<Block> pairs = run.rounds(run.byEffort(1, 4, 8), run.byEffort(2, 12, 30))
+        warmUp(run, gateway, baseline, allocations);
+        final Paired<Counted> pairs = run.rounds(run.byEffort(1, 4, 8), run.byEffort(2, 12, 30))
                 .compare(
                         () -> {
                             run.reportProgress("gateway");
-                            return block(loop, gateway, messages, allocations);
+                            return block(run, gateway, allocations);
                         },
                         () -> {
                             run.reportProgress("floor");
-                            return block(loop, baseline, messages, allocations);
+                            return block(run, baseline, allocations);
                         });
-        run.save("round-trip-" + transport, Names.GATEWAY_AND_BASELINE, pairs, Block::histogram);
+        run.save("round-trip-" + transport, Names.GATEWAY_AND_BASELINE, pairs, Counted::histogram);
         final List<Measure> rows = new ArrayList<>();
         rows.add(row(pairs, "p50", 50, Goal.atMost(p50RatioMax)).withNote(threads(run.idling())));
         rows.add(row(pairs, "p99", 99, Goal.atMost(p99RatioMax)));
         rows.add(row(pairs, "p99.9", 99.9, Goal.reported()));
         if (transport == Transport.IPC) {
-            rows.add(allocated(pairs, "the gateway's line", Block::eventLoopBytes));
-            rows.add(allocated(pairs, "the client's thread", Block::clientBytes));
+            rows.add(allocated(pairs, "the gateway's line", Counted::eventLoopBytes));
+            rows.add(allocated(pairs, "the client's thread", Counted::clientBytes));
         }
         return rows;
     }
 
     /** Runs until a block of the gateway allocates nothing, which shows that its code is compiled. */
     private void warmUp(
-            final Run run,
-            final ClosedLoop loop,
-            final InProcessGateway gateway,
-            final EchoBaseline baseline,
-            final Allocations allocations) {
+            final Run run, final InProcessGateway gateway, final EchoBaseline baseline, final Allocations allocations)
+            throws Exception {
         final int blocksMax = run.effort() == Effort.SMOKE ? 1 : WARMUPS_UNTIL_CLEAN_MAX;
         boolean isClean = false;
         for (int i = 0; i < blocksMax && !isClean && !run.isStopped(); i++) {
             run.reportProgress("warming up");
-            block(loop, baseline, messages(run), allocations);
-            final Block block = block(loop, gateway, messages(run), allocations);
+            block(run, baseline, allocations);
+            final Counted block = block(run, gateway, allocations);
             isClean = block.eventLoopBytes() == 0 && block.clientBytes() == 0;
         }
     }
 
-    private static Block block(
-            final ClosedLoop loop, final SystemUnderTest subject, final int messages, final Allocations allocations) {
+    /** A block takes a second at most, and is not cut short when the run is stopped. */
+    private Counted block(final Run run, final SystemUnderTest subject, final Allocations allocations)
+            throws Exception {
+        final LoadDriver driver = run.idling().driver(subject, Pace.BACK_TO_BACK, () -> false);
         subject.resume();
-        loop.run(subject, Math.min(messages, ClosedLoop.AWAKENING), BLOCK_MAX_NS);
+        driver.runIn(messages(run), BLOCK_MAX_NS);
         allocations.begin();
-        loop.run(subject, messages, BLOCK_MAX_NS);
+        driver.run(messages(run), BLOCK_MAX_NS);
         allocations.end();
         subject.pause();
-        final LoopResult result = loop.result();
-        return new Block(result.histogram(), result.sent(), allocations.ofOther(), allocations.ofThisThread());
+        final Block block = driver.result();
+        return new Counted(block.histogram(), block.exchanges(), allocations.ofOther(), allocations.ofThisThread());
     }
 
-    private Measure row(final Paired<Block> pairs, final String percentile, final double at, final Goal limit) {
+    private Measure row(final Paired<Counted> pairs, final String percentile, final double at, final Goal limit) {
         return Measure.ratio(
                 goal,
                 "write round trip, " + transport.name() + ", " + MESSAGE_LENGTH + " B, closed loop: " + percentile,
@@ -153,13 +150,13 @@ public final class RoundTripBenchmark implements Benchmark {
                 "ns");
     }
 
-    private Measure allocated(final Paired<Block> pairs, final String whose, final ToLongFunction<Block> bytes) {
+    private Measure allocated(final Paired<Counted> pairs, final String whose, final ToLongFunction<Counted> bytes) {
         return Allocations.row(
                 "bytes allocated per write, " + transport.name() + ", closed loop: " + whose,
                 pairs.subjects(),
                 pairs.blocksWanted(),
                 bytes,
-                Block::messages);
+                Counted::messages);
     }
 
     private String threads(final Idling idling) {
@@ -175,5 +172,5 @@ public final class RoundTripBenchmark implements Benchmark {
     }
 
     /** The round trips of a block in nanoseconds, their number, and the bytes that each thread allocated. */
-    private record Block(Histogram histogram, long messages, long eventLoopBytes, long clientBytes) {}
+    private record Counted(Histogram histogram, long messages, long eventLoopBytes, long clientBytes) {}
 }

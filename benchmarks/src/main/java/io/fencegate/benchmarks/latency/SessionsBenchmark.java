@@ -1,6 +1,8 @@
 package io.fencegate.benchmarks.latency;
 
-import io.fencegate.benchmarks.latency.loop.ClosedLoop;
+import io.fencegate.benchmarks.driver.LoadDriver;
+import io.fencegate.benchmarks.driver.Pace;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.latency.system.IdleSessions;
 import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.local.InProcessGateway;
@@ -12,18 +14,16 @@ import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.benchmarks.run.Transport;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.harness.Paired;
 import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.storage.session.SessionLimits;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
  * P13: the closed-loop round trip of a 64-byte IPC write beside 1,000 idle sessions, in turns with the same write
- * alone. Each of the two gateways has its own media driver and journal. A full run also measures 4,000 sessions.
+ * alone. Each of the two gateways has its own media driver and journal.
  *
  * <p>The sessions are the client library's, and both sides must confirm that they all still exist at the end. They are
  * silent meanwhile, so the gateway's session timeouts are raised to an hour. The driver's work for their streams is
@@ -32,7 +32,6 @@ import org.HdrHistogram.Histogram;
  */
 public final class SessionsBenchmark implements Benchmark {
     private static final int SESSIONS = 1_000;
-    private static final int SESSIONS_MORE = 4_000;
     private static final int SESSIONS_SMOKE = 20;
     private static final int WARMUPS = 2;
     private static final long BLOCK_MAX_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -42,18 +41,8 @@ public final class SessionsBenchmark implements Benchmark {
 
     @Override
     public List<Measure> run(final Run run) throws Exception {
-        return switch (run.effort()) {
-            case SMOKE -> beside(run, SESSIONS_SMOKE, Goal.reported());
-            case QUICK -> beside(run, SESSIONS, GOAL);
-            case FULL -> {
-                final List<Measure> rows = new ArrayList<>(beside(run, SESSIONS, GOAL));
-                rows.addAll(beside(run, SESSIONS_MORE, Goal.reported()));
-                yield rows;
-            }
-        };
-    }
-
-    private static List<Measure> beside(final Run run, final int count, final Goal goal) throws Exception {
+        final int count = run.byEffort(SESSIONS_SMOKE, SESSIONS, SESSIONS);
+        final Goal goal = run.byEffort(Goal.reported(), GOAL, GOAL);
         final SessionLimits defaults = SessionLimits.DEFAULT;
         final SessionLimits limits = new SessionLimits(
                 Math.max(defaults.sessionsMax(), count + 1),
@@ -96,13 +85,14 @@ public final class SessionsBenchmark implements Benchmark {
             if (!isStopped) {
                 check(sessions, beside, count);
             }
-            final ClosedLoop loop = new ClosedLoop(run.idling().strategy(), () -> false);
+            final LoadDriver besideDriver = run.idling().driver(beside, Pace.BACK_TO_BACK, () -> false);
+            final LoadDriver aloneDriver = run.idling().driver(alone, Pace.BACK_TO_BACK, () -> false);
             final int messages = run.byEffort(2_000, 60_000, 100_000);
             run.reportProgress("sessions=" + count);
             final Paired<Histogram> pairs = run.rounds(WARMUPS, run.byEffort(2, 12, 20))
                     .compare(
-                            () -> loop.block(beside, messages, BLOCK_MAX_NS).histogram(),
-                            () -> loop.block(alone, messages, BLOCK_MAX_NS).histogram());
+                            () -> besideDriver.block(messages, BLOCK_MAX_NS).histogram(),
+                            () -> aloneDriver.block(messages, BLOCK_MAX_NS).histogram());
             if (!pairs.isEmpty()) {
                 check(sessions, beside, count);
                 run.save("sessions-" + count, new Names("beside", "alone"), pairs, block -> block);

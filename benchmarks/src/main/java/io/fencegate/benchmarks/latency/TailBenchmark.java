@@ -1,11 +1,11 @@
 package io.fencegate.benchmarks.latency;
 
 import io.aeron.CommonContext;
-import io.fencegate.benchmarks.latency.loop.LoopResult;
-import io.fencegate.benchmarks.latency.loop.OpenLoop;
-import io.fencegate.benchmarks.latency.system.PackagedWriter;
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.Pace;
+import io.fencegate.benchmarks.driver.SystemUnderTest;
 import io.fencegate.benchmarks.latency.system.PingClient;
-import io.fencegate.benchmarks.local.SystemUnderTest;
+import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.server.EchoServer;
@@ -35,7 +35,6 @@ public final class TailBenchmark implements Benchmark {
     private static final Goal GOAL = Goal.atMost(1.5);
     private static final Measure.Names NAMES = new Measure.Names("gateway", "echo");
     private static final int LENGTH = RoundTripBenchmark.MESSAGE_LENGTH;
-    private static final int UNCOUNTED_PART = 10;
 
     /** The gateway's background threads need far longer than the echo to be compiled, on the client's core. */
     private static final long GATEWAY_WARM_UP_MS = 800;
@@ -68,7 +67,7 @@ public final class TailBenchmark implements Benchmark {
             final ServerProcess echoServer = testbed.add(EchoServer.start(testbed.newDirectory(), buffers));
             final SystemUnderTest echo = new PingClient(testbed.add(EchoServer.connect(buffers)), ipc, ipc, LENGTH);
             final SystemUnderTest gateway =
-                    testbed.add(new PackagedWriter(testbed.client(server, Transport.IPC), Transport.IPC, LENGTH));
+                    testbed.add(WriteStream.leased(testbed.client(server, Transport.IPC), "benchmarks/tail", LENGTH));
             testbed.add(new PinnedLayout(run)).apply();
             final Size size = run.byEffort(new Size(0, 2, 20), new Size(20, 10, 400), new Size(40, 20, 1_000));
             final List<Measure> rows = new ArrayList<>();
@@ -79,7 +78,7 @@ public final class TailBenchmark implements Benchmark {
                     echoServer.whileSuspended(() -> block(run, gateway, rate, GATEWAY_WARM_UP_MS));
                     server.whileSuspended(() -> block(run, echo, rate, ECHO_WARM_UP_MS));
                 }
-                final Paired<LoopResult> pairs = run.rounds(1, size.blocks())
+                final Paired<Block> pairs = run.rounds(1, size.blocks())
                         .compare(
                                 () -> echoServer.whileSuspended(() -> block(run, gateway, rate, size.blockMs())),
                                 () -> server.whileSuspended(() -> block(run, echo, rate, size.blockMs())));
@@ -90,15 +89,14 @@ public final class TailBenchmark implements Benchmark {
     }
 
     /** The part that is not counted lets a server that was suspended catch up with its timers. */
-    private static LoopResult block(final Run run, final SystemUnderTest subject, final long rate, final long blockMs) {
-        final long durationNs = TimeUnit.MILLISECONDS.toNanos(blockMs);
-        final OpenLoop loop = new OpenLoop(rate, run.idling().strategy(), () -> false);
-        loop.run(subject, durationNs / UNCOUNTED_PART);
-        loop.run(subject, durationNs);
-        return loop.result();
+    private static Block block(final Run run, final SystemUnderTest subject, final long rate, final long blockMs)
+            throws Exception {
+        return run.idling()
+                .driver(subject, new Pace.Open(rate), () -> false)
+                .block(TimeUnit.MILLISECONDS.toNanos(blockMs));
     }
 
-    private static List<Measure> rows(final Run run, final long rate, final Paired<LoopResult> pairs) {
+    private static List<Measure> rows(final Run run, final long rate, final Paired<Block> pairs) {
         final Measure p50 = row(rate, pairs, "50", Goal.reported());
         final Measure p99 = row(rate, pairs, "99", GOAL);
         final Measure p999 = row(rate, pairs, "99.9", GOAL);
@@ -110,23 +108,23 @@ public final class TailBenchmark implements Benchmark {
         return List.of(p50, p99, p999.withNote(ofGateway).withNote(ofEcho));
     }
 
-    private static Measure row(final long rate, final Paired<LoopResult> pairs, final String at, final Goal goal) {
+    private static Measure row(final long rate, final Paired<Block> pairs, final String at, final Goal goal) {
         return Measure.ratio(
                 "",
                 "pinned write, IPC, open loop at " + rate + "/s: p" + at,
                 goal,
                 pairs,
-                block -> block.histogram().getValueAtPercentile(Double.parseDouble(at)),
+                block -> block.nanosAt(Double.parseDouble(at)),
                 NAMES,
                 "ns");
     }
 
     /** Saves and describes the distribution of all blocks, because a median of blocks hides a rare stall. */
-    private static String pool(final Run run, final long rate, final String name, final List<LoopResult> blocks) {
-        final Histogram all = Run.merge(blocks, LoopResult::histogram);
+    private static String pool(final Run run, final long rate, final String name, final List<Block> blocks) {
+        final Histogram all = Run.merge(blocks, Block::histogram);
         run.results().histogram("tail-" + rate, name, all);
         final long missed =
-                blocks.stream().filter(block -> !block.missed(rate).isEmpty()).count();
+                blocks.stream().filter(block -> block.missed(rate).isPresent()).count();
         return name + ", all blocks: p99Ns=" + all.getValueAtPercentile(99) + " p99.9Ns="
                 + all.getValueAtPercentile(99.9) + " maxNs=" + all.getMaxValue() + " blocksBelowRate=" + missed;
     }

@@ -24,7 +24,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
  */
 public final class InProcessDriver implements AutoCloseable {
     /** The length of all term buffers in bytes, except for those of a {@link #waking} driver. */
-    public static final int TERM_LENGTH = 1 << 20;
+    private static final int TERM_LENGTH = 1 << 20;
 
     private static final long PARK_NS_MIN = TimeUnit.MICROSECONDS.toNanos(1);
     private static final long PARK_NS_MAX = TimeUnit.MILLISECONDS.toNanos(1);
@@ -75,18 +75,6 @@ public final class InProcessDriver implements AutoCloseable {
         final MediaDriver.Context context =
                 context(directory, ThreadingMode.SHARED_NETWORK).sharedNetworkThreadFactory(Thread::new);
         return new InProcessDriver(Transport.IPC, WakingDriver.configure(context, new LocalDriver(directory)));
-    }
-
-    /** Starts an IPC driver without threads, and replaces what the directory holds. */
-    public static InProcessDriver invoked(final String directory) {
-        return new InProcessDriver(
-                Transport.IPC,
-                context(directory, ThreadingMode.INVOKER)
-                        .ipcTermBufferLength(TERM_LENGTH)
-                        // A client without a thread is not serviced while its owner opens a journal.
-                        .clientLivenessTimeoutNs(WriteStream.TIMEOUT_NS)
-                        .publicationUnblockTimeoutNs(2 * WriteStream.TIMEOUT_NS)
-                        .dirDeleteOnStart(true));
     }
 
     private static MediaDriver.Context roundTrips(final Transport transport) {

@@ -3,8 +3,9 @@ package io.fencegate.benchmarks.local;
 import io.fencegate.app.lifecycle.TerminalListener;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.benchmarks.driver.SystemUnderTest;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.run.Transport;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.WriterConfig;
@@ -31,7 +32,7 @@ import org.agrona.concurrent.IdleStrategy;
  * without a seal key accepts any grant. Unlike a server's, its event loop idles behind a gate, so that a benchmark can
  * take its core away while the baseline is measured. Client thread.
  */
-public final class InProcessGateway implements SystemUnderTest {
+public final class InProcessGateway implements SystemUnderTest, AutoCloseable {
     /** The most pending writes that the gateway allows a session by default. */
     public static final int WINDOW = SessionLimits.DEFAULT.answersPendingMax();
 
@@ -41,6 +42,7 @@ public final class InProcessGateway implements SystemUnderTest {
     private final Components components = new Components(() -> false, new TerminalListener(Terminal.ofProcess()));
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final List<WriteStream> writers = new ArrayList<>();
+    private final List<Responses> listeners = new ArrayList<>();
     private final SystemConfig config;
     private final Endpoints endpoints;
     private final Gate gate = Gate.ofAgent();
@@ -61,12 +63,12 @@ public final class InProcessGateway implements SystemUnderTest {
         }
     }
 
-    /** Starts a paused gateway whose writers each have a client and a session, for {@link #offer} and {@link #poll}. */
+    /** Starts a paused gateway whose writers each have a client and a session. */
     public static InProcessGateway withOwnSessions(final SystemConfig config) {
         return new InProcessGateway(config, InProcessGateway::connectEach);
     }
 
-    /** Starts a running gateway whose writers share one session. The caller drives its {@link #streams}. */
+    /** Starts a running gateway whose writers share one session.  */
     public static InProcessGateway withOneSession(final SystemConfig config) {
         return new InProcessGateway(config, InProcessGateway::connectOnce);
     }
@@ -102,8 +104,8 @@ public final class InProcessGateway implements SystemUnderTest {
             new WriteStream(visitor, RESOURCE + "visitor", config.messageLength()).close();
         }
         for (int i = 0; i < config.writers(); i++) {
-            final int writer = i;
-            addWriter(components.add(FencegateClient.connect(client())), () -> responses.onResponse(writer));
+
+            addWriter(components.add(FencegateClient.connect(client())));
         }
         pause();
     }
@@ -113,13 +115,14 @@ public final class InProcessGateway implements SystemUnderTest {
         final WriterConfig writer = WriterConfig.DEFAULT.withRoom(retransmitLength, WINDOW);
         final FencegateClient client = components.add(FencegateClient.connect(client().withWriter(writer)));
         for (int i = 0; i < config.writers(); i++) {
-            addWriter(client, () -> {});
+            addWriter(client);
         }
     }
 
-    private void addWriter(final FencegateClient client, final Runnable onResponse) {
-        final String resource = RESOURCE + writers.size();
-        writers.add(components.add(new WriteStream(client, resource, config.messageLength(), onResponse)));
+    private void addWriter(final FencegateClient client) {
+        final int index = writers.size();
+        writers.add(components.add(new WriteStream(client, RESOURCE + index, config.messageLength())));
+        listeners.add(_ -> responses.onResponse(index));
     }
 
     /** Returns the channel on which clients reach the gateway. */
@@ -151,13 +154,6 @@ public final class InProcessGateway implements SystemUnderTest {
         return gateway.counters().get(counter);
     }
 
-    /** Throws a {@link WrongResponseException} if one of the gateway's agents has died. */
-    public void checkAlive() {
-        if (failure != null) {
-            throw new WrongResponseException("gateway died: " + failure);
-        }
-    }
-
     /** Checks that the gateway counted every acknowledged write, and that each stream's last one reads back. */
     public void verify() {
         final long accepted = gateway.counters().answers(Verdict.ACCEPTED);
@@ -183,16 +179,18 @@ public final class InProcessGateway implements SystemUnderTest {
 
     @Override
     public boolean offer(final int writer) {
-        return writers.get(writer).offer();
+        return writers.get(writer).offer(0);
     }
 
     @Override
     public int poll(final Responses listener) {
         responses = listener;
-        checkAlive();
+        if (failure != null) {
+            throw new WrongResponseException("gateway died: " + failure);
+        }
         int workCount = config.driver().doWork();
         for (int i = 0; i < writers.size(); i++) {
-            workCount += writers.get(i).poll();
+            workCount += writers.get(i).poll(listeners.get(i));
         }
         return workCount;
     }

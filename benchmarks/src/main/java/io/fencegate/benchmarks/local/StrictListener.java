@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.local;
 
-import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.client.WriteListener;
 import io.fencegate.core.grant.Verdict;
 

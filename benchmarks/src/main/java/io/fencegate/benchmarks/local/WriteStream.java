@@ -1,6 +1,7 @@
 package io.fencegate.benchmarks.local;
 
-import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.driver.SystemUnderTest;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
@@ -8,6 +9,7 @@ import io.fencegate.client.LastRecord;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
@@ -19,18 +21,17 @@ import org.agrona.concurrent.UnsafeBuffer;
  * so at least 16. Every response must be ACCEPTED, for the next sequence, in the first response's generation, and at a
  * higher position than the last. Client thread.
  */
-public final class WriteStream implements StrictListener, AutoCloseable {
+public final class WriteStream implements SystemUnderTest, StrictListener, AutoCloseable {
     /** Shared disks stall for seconds. Such a stall is to count as latency, and not to end the session. */
     public static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final int OFFERS_PER_POLL = 64;
     private static final int ANSWERS_PER_POLL = 64;
     private static final long TTL_MS = 60_000;
 
     private final FencegateClient client;
     private final FencedWriter writer;
-    private final Runnable onResponse;
     private final UnsafeBuffer payload;
+    private Responses responses;
     private long offered;
     private long acknowledged;
     private long generation;
@@ -38,25 +39,27 @@ public final class WriteStream implements StrictListener, AutoCloseable {
 
     /** Opens a resource under the first token. A gateway without a seal key accepts any grant. */
     public WriteStream(final FencegateClient client, final String resource, final int messageLength) {
-        this(client, resource, messageLength, () -> {});
+        this(client, new Grant(resource, Token.of(1, 1), client.clientId(), TTL_MS, 0), messageLength);
     }
 
-    /** Opens a resource under the first token, and calls back after each checked response. */
-    public WriteStream(
-            final FencegateClient client, final String resource, final int messageLength, final Runnable onResponse) {
-        this(client, new Grant(resource, Token.of(1, 1), client.clientId(), TTL_MS, 0), messageLength, onResponse);
-    }
-
-    /** Opens the resource of an unused grant, and calls back after each checked response. */
-    public WriteStream(
-            final FencegateClient client, final Grant grant, final int messageLength, final Runnable onResponse) {
+    /** Opens the resource of an unused grant. */
+    public WriteStream(final FencegateClient client, final Grant grant, final int messageLength) {
         if (messageLength < 2 * Long.BYTES) {
             throw new IllegalArgumentException("messages are too short to be unique: messageLength=" + messageLength);
         }
         this.client = client;
-        this.onResponse = onResponse;
+
         payload = new UnsafeBuffer(BufferUtil.allocateDirectAligned(messageLength, BitUtil.CACHE_LINE_LENGTH));
         writer = client.open(grant);
+    }
+
+    /** Acquires a lease from the sequencer, and opens its resource. */
+    public static WriteStream leased(final FencegateClient client, final String resource, final int messageLength) {
+        return new WriteStream(
+                client,
+                client.acquire(resource, Duration.ofMillis(TTL_MS), Duration.ZERO)
+                        .grant(),
+                messageLength);
     }
 
     /** Returns the configuration of a client that waits out a stall instead of retrying. */
@@ -66,8 +69,8 @@ public final class WriteStream implements StrictListener, AutoCloseable {
                 .withTimeouts(TIMEOUT_NS, TIMEOUT_NS, ClientConfig.CONNECT_TIMEOUT_DEFAULT_NS);
     }
 
-    /** Offers the next write, and returns false if it must wait for a response first. */
-    public boolean offer() {
+    @Override
+    public boolean offer(final int index) {
         payload.putLong(0, offered + 1);
         payload.putLong(payload.capacity() - Long.BYTES, offered + 1);
         final long sequence = writer.offer(payload, 0, payload.capacity());
@@ -82,28 +85,10 @@ public final class WriteStream implements StrictListener, AutoCloseable {
         return true;
     }
 
-    /** Offers writes until the one with this sequence is sent or the window is full, and returns their number. */
-    public int offerUpTo(final long sequence) {
-        int count = 0;
-        while (offered < sequence && offer()) {
-            count++;
-        }
-        return count;
-    }
-
-    /** Runs one duty cycle of a pipeline that ends with this sequence, and returns the work count. */
-    public int pump(final long last) {
-        return offerUpTo(Math.min(last, offered + OFFERS_PER_POLL)) + poll();
-    }
-
-    /** Checks the responses that have arrived, and returns the work count. */
-    public int poll() {
+    @Override
+    public int poll(final Responses listener) {
+        responses = listener;
         return writer.poll(this, ANSWERS_PER_POLL);
-    }
-
-    /** Returns the sequence of the last write that was offered. */
-    public long offered() {
-        return offered;
     }
 
     /** Returns the sequence of the last write that was acknowledged. */
@@ -145,7 +130,7 @@ public final class WriteStream implements StrictListener, AutoCloseable {
         }
         acknowledged = sequence;
         position = itsPosition;
-        onResponse.run();
+        responses.onResponse(0);
     }
 
     @Override

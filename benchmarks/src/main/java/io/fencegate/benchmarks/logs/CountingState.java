@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.logs;
 
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.peers.load.RecordCheck;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.connection.ReplicatedLog;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.LogState;

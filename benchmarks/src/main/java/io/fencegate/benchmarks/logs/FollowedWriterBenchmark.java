@@ -1,13 +1,14 @@
 package io.fencegate.benchmarks.logs;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.BlockingCalls;
+import io.fencegate.benchmarks.driver.Exchange;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.peers.load.Block;
-import io.fencegate.benchmarks.peers.load.ClosedLoop;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.Follower;
@@ -25,8 +26,8 @@ public final class FollowedWriterBenchmark extends LogBenchmark {
     @Override
     List<Measure> measure(final Run run, final Testbed testbed) throws Exception {
         final FencegateServer server = startServer(testbed);
-        final ClosedLoop.Exchange write = openLog(testbed, server, "written")::append;
-        final Blocks blocks = new Blocks(run, server, testbed.add(new ClosedLoop(List.of(write))));
+        final Exchange write = openLog(testbed, server, "written")::append;
+        final Blocks blocks = new Blocks(run, server, write);
         final Paired<List<Block>> pairs = rounds(run).compare(blocks::besideFollowers, blocks::alone);
         final List<Measure> rows = new ArrayList<>();
         for (final int rate : RATES) {
@@ -49,11 +50,11 @@ public final class FollowedWriterBenchmark extends LogBenchmark {
 
         private final Run run;
         private final FencegateServer server;
-        private final ClosedLoop writer;
+        private final Exchange writer;
         private final int count;
         private long disconnectedNs = System.nanoTime();
 
-        Blocks(final Run run, final FencegateServer server, final ClosedLoop writer) {
+        Blocks(final Run run, final FencegateServer server, final Exchange writer) {
             this.run = run;
             this.server = server;
             this.writer = writer;
@@ -101,7 +102,7 @@ public final class FollowedWriterBenchmark extends LogBenchmark {
         private List<Block> write() throws Exception {
             final List<Block> blocks = new ArrayList<>();
             for (final int rate : RATES) {
-                blocks.add(writer.run(blockNs(run), rate));
+                blocks.add(BlockingCalls.driver(writer, rate).block(blockNs(run)));
             }
             return blocks;
         }

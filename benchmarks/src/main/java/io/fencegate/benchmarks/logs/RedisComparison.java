@@ -2,10 +2,11 @@ package io.fencegate.benchmarks.logs;
 
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.peers.DurabilityClass;
+import io.fencegate.benchmarks.peers.PeerSystem;
 import io.fencegate.benchmarks.peers.client.LoadProcess;
 import io.fencegate.benchmarks.peers.load.LogLoad;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
-import io.fencegate.benchmarks.peers.server.RedisServer;
 import io.fencegate.benchmarks.run.Rounds;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
@@ -29,7 +30,6 @@ import java.util.function.UnaryOperator;
  * @param unit of a block's value
  */
 record RedisComparison(String what, Goal ipc, Goal udp, String unit) {
-    private static final String REDIS = "redis";
 
     /** A Java API over a transport. */
     record LogClient(Transport transport, String api) {
@@ -41,21 +41,19 @@ record RedisComparison(String what, Goal ipc, Goal udp, String unit) {
 
     /** Returns why Redis cannot be measured, or null. */
     static String missing(final Testbed testbed) {
-        return testbed.installation().missing(REDIS, server(testbed).missing());
+        return redis(testbed).missing(testbed.installation());
     }
 
     /** Starts Redis and its client's process, and opens an empty stream. */
     static LoadProcess startRedis(final Testbed testbed) throws IOException {
-        final int port = testbed.startPeer(server(testbed), false).port();
-        final List<String> command =
-                testbed.installation().java(REDIS, "io.fencegate.benchmarks.peers.redis.RedisPeer", port);
-        final LoadProcess load = testbed.startLoads(command, 1).get(0);
+        final LoadProcess load =
+                redis(testbed).start(testbed, DurabilityClass.PAGE_CACHE, 1).load();
         load.call("log");
         return load;
     }
 
-    private static RedisServer server(final Testbed testbed) {
-        return new RedisServer(testbed.installation().programs(), "redis-server");
+    private static PeerSystem redis(final Testbed testbed) {
+        return PeerSystem.redis(testbed.installation().programs());
     }
 
     /**

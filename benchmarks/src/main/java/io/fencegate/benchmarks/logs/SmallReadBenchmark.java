@@ -1,9 +1,10 @@
 package io.fencegate.benchmarks.logs;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.BlockingCalls;
+import io.fencegate.benchmarks.driver.LoadDriver;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.peers.load.Block;
-import io.fencegate.benchmarks.peers.load.ClosedLoop;
 import io.fencegate.benchmarks.peers.load.LogLoad;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Run;
@@ -19,10 +20,11 @@ public final class SmallReadBenchmark extends LogBenchmark {
     @Override
     List<Measure> measure(final Run run, final Testbed testbed) throws Exception {
         run.reportProgress("writing the history");
-        final ClosedLoop crowded = reader(testbed, history(run));
-        final ClosedLoop empty = reader(testbed, 0);
+        final LoadDriver crowded = reader(testbed, history(run));
+        final LoadDriver empty = reader(testbed, 0);
         run.reportProgress("reading");
-        final Paired<Block> pairs = rounds(run).compare(() -> crowded.run(blockNs(run)), () -> empty.run(blockNs(run)));
+        final Paired<Block> pairs =
+                rounds(run).compare(() -> crowded.block(blockNs(run)), () -> empty.block(blockNs(run)));
         return List.of(Measure.ratio(
                 "",
                 "read of 10 records among " + history(run) + ", IPC, polling client, p50",
@@ -33,7 +35,7 @@ public final class SmallReadBenchmark extends LogBenchmark {
                 "us"));
     }
 
-    private static ClosedLoop reader(final Testbed testbed, final int otherRecords) throws IOException {
+    private static LoadDriver reader(final Testbed testbed, final int otherRecords) throws IOException {
         final FencegateServer server = startServer(testbed);
         final LogLoad small = openLog(testbed, server, "small");
         final LogLoad other = openLog(testbed, server, "other");
@@ -41,7 +43,6 @@ public final class SmallReadBenchmark extends LogBenchmark {
             small.append();
             other.fill(otherRecords / RECORDS);
         }
-        final ClosedLoop.Exchange read = () -> small.read(RECORDS);
-        return testbed.add(new ClosedLoop(List.of(read)));
+        return BlockingCalls.driver(() -> small.read(RECORDS), 0);
     }
 }

@@ -1,8 +1,9 @@
 package io.fencegate.benchmarks.logs;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.BlockingCalls;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
@@ -13,7 +14,6 @@ import io.fencegate.client.connection.ReplicatedLog;
 import io.fencegate.harness.Paired;
 import java.io.IOException;
 import java.util.List;
-import org.HdrHistogram.Histogram;
 
 /** The take-over of a standby that is up to date, on one server with a long history and on one with ten records. */
 public final class TakeOverBenchmark extends LogBenchmark {
@@ -53,18 +53,18 @@ public final class TakeOverBenchmark extends LogBenchmark {
             log.catchUp();
         }
 
-        Block takeOver(final long durationNs) throws InterruptedException {
-            final Histogram histogram = Block.emptyHistogram();
-            final long startNs = System.nanoTime();
-            do {
-                PollingLog.open(predecessor, RESOURCE).close();
-                final long calledNs = System.nanoTime();
-                final HeldLog held = log.takeOver();
-                histogram.recordValue(System.nanoTime() - calledNs);
-                state.require(log, records);
-                held.close();
-            } while (System.nanoTime() - startNs < durationNs);
-            return new Block(System.nanoTime() - startNs, histogram);
+        Block takeOver(final long durationNs) throws Exception {
+            return BlockingCalls.timedDriver(this::takeOverOnce, 0).block(durationNs);
+        }
+
+        private long takeOverOnce() throws InterruptedException {
+            PollingLog.open(predecessor, RESOURCE).close();
+            final long calledNs = System.nanoTime();
+            final HeldLog held = log.takeOver();
+            final long elapsedNs = System.nanoTime() - calledNs;
+            state.require(log, records);
+            held.close();
+            return elapsedNs;
         }
     }
 }

@@ -1,6 +1,9 @@
 package io.fencegate.benchmarks.measure;
 
 import io.fencegate.harness.Spread;
+import java.util.List;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A value with its name and unit. Immutable.
@@ -13,5 +16,12 @@ public record Figure(String name, Spread spread, String unit) {
     /** Creates a figure that was measured once. */
     public Figure(final String name, final double value, final String unit) {
         this(name, Spread.of(value), unit);
+    }
+
+    /** Returns the usual percentiles of a distribution of nanoseconds, from p50 to the maximum. */
+    public static List<Figure> percentiles(final DoubleUnaryOperator nanosAt) {
+        return Stream.of("50", "90", "99", "99.9", "99.99", "100")
+                .map(at -> new Figure("p" + at, nanosAt.applyAsDouble(Double.parseDouble(at)), "ns"))
+                .toList();
     }
 }

@@ -1,10 +1,11 @@
 package io.fencegate.benchmarks.peers;
 
-import io.fencegate.benchmarks.peers.client.CompilerTime;
+import io.fencegate.benchmarks.driver.Block;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
-import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.peers.usage.ThreadUsage;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -47,8 +48,10 @@ public final class WarmUp {
             throws Exception {
         final List<WarmUp> warmUps =
                 subjects.stream().map(subject -> new WarmUp(max)).toList();
-        final List<CompilerTime> compilers =
-                subjects.stream().map(CompilerTime::new).toList();
+        final List<ThreadUsage.Meter> meters = new ArrayList<>();
+        for (final MeasuredSystem subject : subjects) {
+            meters.add(new ThreadUsage.Meter(subject.processes()));
+        }
         while (!stopped.getAsBoolean() && warmUps.stream().anyMatch(warmUp -> warmUp.nextBlockNs() > 0)) {
             for (int i = 0; i < subjects.size(); i++) {
                 final long durationNs = warmUps.get(i).nextBlockNs();
@@ -57,7 +60,7 @@ public final class WarmUp {
                 } else {
                     // The compilers also work between a system's blocks, and that counts too.
                     final Sample sample = load.block(subjects.get(i), durationNs);
-                    warmUps.get(i).onBlock(sample.block(), compilers.get(i).advanceNs());
+                    warmUps.get(i).onBlock(sample.block(), meters.get(i).read().compilerNs());
                 }
             }
         }

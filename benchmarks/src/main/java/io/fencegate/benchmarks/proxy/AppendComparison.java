@@ -1,15 +1,15 @@
 package io.fencegate.benchmarks.proxy;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.WarmUp;
-import io.fencegate.benchmarks.peers.client.CompilerTime;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
-import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
+import io.fencegate.benchmarks.peers.usage.ThreadUsage;
 import io.fencegate.benchmarks.run.Run;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.harness.Paired;
 import io.fencegate.harness.Replies;
 import io.fencegate.harness.RespConnection;
@@ -36,7 +36,7 @@ record AppendComparison(Run run, Path program, FencegateServer server, ServerPro
     static final Goal P50_GOAL = Goal.atMost(1.2);
     static final Goal RATE_GOAL = Goal.atLeast(2);
 
-    /** The script of the peers' jobs, in {@code RedisStreamPeer}. */
+    /** The script of the peers' jobs, in {@code RedisPeer}. */
     private static final String WRITE = """
             if tonumber(ARGV[1]) < tonumber(redis.call('GET', KEYS[1])) then return 0 end
             redis.call('XADD', KEYS[2], '*', 'v', ARGV[2])
@@ -85,9 +85,9 @@ record AppendComparison(Run run, Path program, FencegateServer server, ServerPro
             final RedisBenchmark append =
                     new RedisBenchmark(program, load, proxy.port(), List.of("FG.APPEND", lock.ticket(), "*", PAYLOAD));
             final RedisBenchmark script = new RedisBenchmark(program, load, redis.port(), loadScript(toRedis, name));
-            final CompilerTime compilers = new CompilerTime(new MeasuredSystem(name, ours, List.of()));
+            final ThreadUsage.Meter meter = new ThreadUsage.Meter(ours);
             while (warmUp.nextBlockNs() > 0 && !run.isStopped()) {
-                warmUp.onBlock(append.block(warmUp.nextBlockNs()), compilers.advanceNs());
+                warmUp.onBlock(append.block(warmUp.nextBlockNs()), meter.read().compilerNs());
             }
             final Callable<Sample> ourTurn = () -> {
                 final long before = records(toProxy, name);

@@ -1,8 +1,8 @@
 package io.fencegate.benchmarks.proxy;
 
-import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.run.ProgramOutput;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.recovery;
 
-import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;

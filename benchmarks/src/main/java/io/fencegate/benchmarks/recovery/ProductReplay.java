@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.recovery;
 
-import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.journal.JournalReader;

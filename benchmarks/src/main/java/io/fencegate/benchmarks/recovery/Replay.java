@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.recovery;
 
-import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 
 /**
  * The result of reading a journal once.

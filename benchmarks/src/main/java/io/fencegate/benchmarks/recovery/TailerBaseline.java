@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.recovery;
 
-import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.journal.SegmentHeaderDecoder;
 import io.fencegate.journal.JournalConfig;

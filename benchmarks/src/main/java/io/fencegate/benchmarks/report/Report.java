@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +26,6 @@ public final class Report implements Results {
     private final Terminal terminal;
     private final boolean isJson;
     private final List<Measure> rows = new ArrayList<>();
-    private final Map<String, String> tables = new HashMap<>();
 
     /**
      * Begins a report.
@@ -60,12 +58,10 @@ public final class Report implements Results {
         return rows.stream().anyMatch(row -> row.outcome() == Outcome.FAILED);
     }
 
-    /** Prints the rows. As text, the table of this name replaces them if there is one. The name may be null. */
-    public void print(final String table) {
+    /** Prints the rows. */
+    public void print() {
         if (isJson) {
             rows.forEach(row -> terminal.print(Json.text(Table.json(row).set("environment", environment.toJson()))));
-        } else if (tables.containsKey(table)) {
-            terminal.print(tables.get(table));
         } else {
             Table.text(rows).forEach(terminal::print);
         }
@@ -75,12 +71,6 @@ public final class Report implements Results {
     @Override
     public void histogram(final String chart, final String name, final Histogram histogram) {
         folder.ifPresent(files -> files.histogram(chart, name, histogram));
-    }
-
-    @Override
-    public void table(final String name, final String markdown) {
-        tables.put(name, markdown);
-        folder.ifPresent(files -> files.table(name, markdown));
     }
 
     @Override

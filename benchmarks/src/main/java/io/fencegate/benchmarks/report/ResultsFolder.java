@@ -71,11 +71,6 @@ public final class ResultsFolder implements Results {
     }
 
     @Override
-    public void table(final String name, final String markdown) {
-        write(name + ".md", markdown);
-    }
-
-    @Override
     public void curves(final String chart, final Map<String, SortedMap<Long, Long>> curves) {
         LatencyPlots.drawCurves(folder.resolve(chart + ".png"), chart, curves);
     }

@@ -1,6 +1,9 @@
 package io.fencegate.benchmarks.run;
 
-import org.agrona.concurrent.BackoffIdleStrategy;
+import io.fencegate.benchmarks.driver.LoadDriver;
+import io.fencegate.benchmarks.driver.Pace;
+import io.fencegate.benchmarks.driver.SystemUnderTest;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
@@ -10,21 +13,25 @@ public enum Idling {
     /** Never gives the core away; for two threads on two cores or more. */
     SPIN,
     /** Yields in each duty cycle without work. */
-    YIELD,
-    /** Sleeps for up to a millisecond, and so mostly measures the scheduler. */
-    BACKOFF;
+    YIELD;
 
     /** Returns a strategy for one thread. */
     public IdleStrategy strategy() {
-        return switch (this) {
-            case SPIN -> BusySpinIdleStrategy.INSTANCE;
-            case YIELD -> YieldingIdleStrategy.INSTANCE;
-            case BACKOFF -> new BackoffIdleStrategy();
-        };
+        return this == SPIN ? BusySpinIdleStrategy.INSTANCE : YieldingIdleStrategy.INSTANCE;
+    }
+
+    /** Returns a load driver that waits in this way. */
+    public LoadDriver driver(final SystemUnderTest system, final Pace pace, final BooleanSupplier stopped) {
+        return new LoadDriver(system, pace, strategy()::idle, stopped);
+    }
+
+    /** Returns this strategy if so many busy threads each have a core, and otherwise one that yields. */
+    public Idling forThreads(final int threads) {
+        return Runtime.getRuntime().availableProcessors() < threads ? YIELD : this;
     }
 
     /** Returns what suits this machine: two threads spin if each has a core. */
     public static Idling fitting() {
-        return Runtime.getRuntime().availableProcessors() >= 2 ? SPIN : YIELD;
+        return SPIN.forThreads(2);
     }
 }

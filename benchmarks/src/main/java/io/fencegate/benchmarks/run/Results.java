@@ -12,9 +12,6 @@ public interface Results {
     /** Saves a distribution of nanoseconds as {@code chart-name.hgrm}, and as a line of the chart's plot. */
     default void histogram(final String chart, final String name, final Histogram histogram) {}
 
-    /** Saves a table as {@code name.md}. */
-    default void table(final String name, final String markdown) {}
-
     /** Plots latency against load in {@code chart.png}. Each curve maps writes per second to nanoseconds. */
     default void curves(final String chart, final Map<String, SortedMap<Long, Long>> curves) {}
 }

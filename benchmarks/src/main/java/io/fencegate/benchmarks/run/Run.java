@@ -1,12 +1,16 @@
 package io.fencegate.benchmarks.run;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.WrongResponseException;
+import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
 import io.fencegate.harness.Paired;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -32,13 +36,13 @@ public record Run(
     /** The note of a row that was skipped after Ctrl-C. */
     public static final String NOT_STARTED = "stopped before it began";
 
-    private static final long HISTOGRAM_MAX_NS = TimeUnit.HOURS.toNanos(1);
-    private static final int HISTOGRAM_DIGITS = 3;
     private static final Path MEMORY = Path.of("/dev/shm");
 
     /** Returns the note of a row that failed with an exception. */
     public static String reasonOf(final Exception failure) {
-        return failure instanceof WrongResponseException ? failure.getMessage() : "the benchmark failed: " + failure;
+        return failure instanceof WrongResponseException
+                ? "wrong response: " + failure.getMessage()
+                : "the benchmark failed: " + failure;
     }
 
     /** Returns whether to end. Call it between blocks, at least once a second. */
@@ -48,6 +52,19 @@ public record Run(
 
     public void reportProgress(final String what) {
         progress.accept(what);
+    }
+
+    /** Returns the rows of a part of a benchmark, or one that says why it has none, so that the other parts still run. */
+    public List<Measure> attempt(final String what, final Callable<List<Measure>> part) {
+        if (isStopped()) {
+            return List.of(Measure.skipped("", what, Goal.reported(), NOT_STARTED));
+        }
+        reportProgress(what);
+        try {
+            return part.call();
+        } catch (final Exception failure) {
+            return List.of(Measure.failed("", what, Goal.reported(), reasonOf(failure)));
+        }
     }
 
     /** Returns the value for this run's effort. */
@@ -79,14 +96,9 @@ public record Run(
         save(chart, lines.baseline(), pairs.baselines(), latencies);
     }
 
-    /** Returns an empty histogram of nanoseconds, which records without allocating. */
-    public static Histogram histogram() {
-        return new Histogram(HISTOGRAM_MAX_NS, HISTOGRAM_DIGITS);
-    }
-
     /** Returns the latencies of one or more blocks together. */
     public static <T> Histogram merge(final List<T> blocks, final Function<T, Histogram> latencies) {
-        final Histogram all = new Histogram(HISTOGRAM_DIGITS);
+        final Histogram all = Block.emptyHistogram();
         blocks.forEach(block -> all.add(latencies.apply(block)));
         return all;
     }

@@ -3,9 +3,15 @@ package io.fencegate.benchmarks.sequencer;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.BlockingCalls;
+import io.fencegate.benchmarks.driver.Exchange;
+import io.fencegate.benchmarks.driver.LoadDriver;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.local.Gate;
+import io.fencegate.benchmarks.peers.client.EchoSession;
+import io.fencegate.benchmarks.peers.server.EchoService;
 import io.fencegate.benchmarks.run.Idling;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.grant.SealKey;
@@ -33,7 +39,6 @@ import org.agrona.concurrent.IdleStrategy;
 final class ClusterPair implements AutoCloseable {
     private static final String KEY = "000102030405060708090a0b0c0d0e0f";
     private static final long LEADER_TIMEOUT_MS = 30_000;
-    private static final int AWAKENING = 3;
     private static final long AWAKENING_NS = 3 * Gate.CLUSTER_PARK_NS;
     private static final String NO_LEADER = "none";
 
@@ -45,7 +50,7 @@ final class ClusterPair implements AutoCloseable {
     private MediaDriver driver;
     private SequencerCluster subject;
     private SequencerCluster baseline;
-    private EchoClient echo;
+    private EchoSession echo;
     private FencegateClient client;
 
     /**
@@ -53,76 +58,82 @@ final class ClusterPair implements AutoCloseable {
      *
      * @param directory for their logs, on the disk that is measured
      * @param memory for the buffers of their drivers
-     * @param resource whose name sets the length of the baseline's messages
      */
     ClusterPair(
-            final Shape shape,
+            final int nodes,
             final Path directory,
             final Path memory,
-            final String resource,
             final Supplier<? extends ClusteredService> baselineServices) {
         try {
             driver = MediaDriver.launch(new MediaDriver.Context()
                     .aeronDirectoryName(memory.resolve("clients").toString())
                     .threadingMode(ThreadingMode.SHARED)
-                    .sharedIdleStrategy(shape.idling().strategy())
+                    .sharedIdleStrategy(Idling.YIELD.strategy())
                     .dirDeleteOnShutdown(true));
             subject = SequencerCluster.launch(
-                    shape.configs("sequencer", directory, memory), shape.behind(subjectGate), this::onStopped);
+                    configs(nodes, directory.resolve("sequencer"), memory.resolve("sequencer")),
+                    yieldingBehind(subjectGate),
+                    this::onStopped);
             baseline = SequencerCluster.launchHosting(
-                    shape.configs("floor", directory, memory),
+                    configs(nodes, directory.resolve("floor"), memory.resolve("floor")),
                     baselineServices,
-                    shape.behind(baselineGate),
+                    yieldingBehind(baselineGate),
                     this::onStopped);
             if (!subject.awaitLeader(LEADER_TIMEOUT_MS) || !baseline.awaitLeader(LEADER_TIMEOUT_MS)) {
-                throw new WrongResponseException("no leader: " + shape + " waitedMs=" + LEADER_TIMEOUT_MS);
+                throw new WrongResponseException("no leader: nodes=" + nodes + " waitedMs=" + LEADER_TIMEOUT_MS);
             }
-            echo = new EchoClient(driver.aeronDirectoryName(), baseline.ingressEndpoints(), resource);
-            client = newClient();
+            echo = new EchoSession(
+                    driver.aeronDirectoryName(),
+                    baseline.ingressEndpoints(),
+                    new BackoffIdleStrategy(
+                            10, 20, TimeUnit.MICROSECONDS.toNanos(1), TimeUnit.MILLISECONDS.toNanos(1)));
+            client = FencegateClient.connect(
+                    ClientConfig.of(driver.aeronDirectoryName()).withSequencer(subject.ingressEndpoints()));
         } catch (final Throwable t) {
             CloseHelper.quietClose(this);
             throw t;
         }
     }
 
-    /** Another client of the sequencer, closed by whoever asks for it. */
-    FencegateClient newClient() {
-        subjectGate.open(true);
-        return FencegateClient.connect(
-                ClientConfig.of(driver.aeronDirectoryName()).withSequencer(subject.ingressEndpoints()));
+    /** Measures so many exchanges with the sequencer, beside the gated baseline. */
+    Block ofSubject(final Exchange.Timed exchange, final int count) throws Exception {
+        return alone(subjectGate, baselineGate, BlockingCalls.timedDriver(exchange, 0), count);
     }
 
-    /** A block of the sequencer, beside the gated baseline. */
-    <T> T ofSubject(final Runnable awakening, final Supplier<T> block) {
-        return alone(subjectGate, baselineGate, awakening, block);
+    /** Measures so many echoes of a message, beside the gated sequencer. */
+    Block ofBaseline(final byte[] message, final int count) throws Exception {
+        return alone(baselineGate, subjectGate, BlockingCalls.driver(() -> echo.exchange(message), 0), count);
     }
 
-    /** A block of the baseline, beside the gated sequencer. */
-    <T> T ofBaseline(final Supplier<T> block) {
-        return alone(baselineGate, subjectGate, echo::exchange, block);
-    }
-
-    /**
-     * Opens the one gate and closes the other, sends messages that do not count until every thread is awake, and measures.
-     * A block within which either cluster had another leader, or an election, is void.
-     */
-    private <T> T alone(final Gate open, final Gate closed, final Runnable awakening, final Supplier<T> block) {
+    /** Opens one gate and closes the other, and measures once every thread is awake. An election invalidates the block. */
+    private Block alone(final Gate open, final Gate closed, final LoadDriver load, final int count) throws Exception {
         closed.open(false);
         open.open(true);
         stayAlive();
-        final long awakeNs = System.nanoTime() + AWAKENING_NS;
-        for (int i = 0; i < AWAKENING || System.nanoTime() - awakeNs < 0; i++) {
-            awakening.run();
-        }
+        load.run(Long.MAX_VALUE, AWAKENING_NS);
         final String leaders = leaders();
         final long cpuNs = closed.cpuNs();
-        final long begunNs = System.nanoTime();
-        final T measured = block.get();
-        gatedNs += System.nanoTime() - begunNs;
+        load.run(count, Long.MAX_VALUE);
         gatedCpuNs += closed.cpuNs() - cpuNs;
+        final Block block = load.result();
+        gatedNs += block.elapsedNs();
         checkSame(leaders, leaders());
         stayAlive();
-        return measured;
+        return block;
+    }
+
+    private static List<SequencerConfig> configs(final int nodes, final Path directory, final Path memory) {
+        return SequencerConfig.embedded(
+                        FreePorts.find("localhost", nodes), directory, memory, SealKey.Source.of(SealKey.parse(KEY)))
+                .stream()
+                .map(config -> config.withStorage(NodeStorage.of(config.directory(), config.aeronDirectory(), 0)))
+                // The shipped mode has more threads, which share their work only under its own idle strategies.
+                .map(config -> config.withIdleMode(IdleMode.YIELD))
+                .toList();
+    }
+
+    private static UnaryOperator<IdleStrategy> yieldingBehind(final Gate gate) {
+        return shipped -> gate.before(Idling.YIELD.strategy());
     }
 
     /** Throws unless both clusters had a leader, and still have the same. */
@@ -155,23 +166,13 @@ final class ClusterPair implements AutoCloseable {
         return client;
     }
 
-    /** The baseline's client. */
-    EchoClient echo() {
-        return echo;
-    }
-
     /** Between two blocks: keeps both sessions alive, and fails if a node of either cluster has stopped. */
     private void stayAlive() {
         if (failure != null) {
             throw new WrongResponseException(failure);
         }
-        echo.stayAlive();
+        echo.keepAlive();
         client.poll();
-    }
-
-    /** Returns a new idle strategy like that of the library's blocking calls. The clients of both clusters use it. */
-    static IdleStrategy clientIdle() {
-        return new BackoffIdleStrategy(10, 20, TimeUnit.MICROSECONDS.toNanos(1), TimeUnit.MILLISECONDS.toNanos(1));
     }
 
     /** Called by the thread of a node that stopped. */
@@ -184,36 +185,5 @@ final class ClusterPair implements AutoCloseable {
         subjectGate.open(true);
         baselineGate.open(true);
         CloseHelper.closeAll(client, echo, baseline, subject, driver);
-    }
-
-    /**
-     * What both clusters have in common.
-     *
-     * @param nodes 1, 3 or 5
-     * @param fileSyncLevel of archive and cluster: 0 for the page cache, 1 for the disk
-     * @param idling of the measured cluster and the clients' driver; {@link Idling#BACKOFF} is as shipped
-     */
-    record Shape(int nodes, int fileSyncLevel, Idling idling) {
-        List<SequencerConfig> configs(final String name, final Path directory, final Path memory) {
-            return SequencerConfig.embedded(
-                            FreePorts.find("localhost", nodes),
-                            directory.resolve(name),
-                            memory.resolve(name),
-                            SealKey.Source.of(SealKey.parse(KEY)))
-                    .stream()
-                    .map(this::synced)
-                    // The shipped mode has more threads, which share their work only under its own idle strategies.
-                    .map(config -> idling == Idling.BACKOFF ? config : config.withIdleMode(IdleMode.YIELD))
-                    .toList();
-        }
-
-        /** Returns what replaces the shipped idle strategy of each thread. */
-        UnaryOperator<IdleStrategy> behind(final Gate gate) {
-            return shipped -> gate.before(idling == Idling.BACKOFF ? shipped : idling.strategy());
-        }
-
-        private SequencerConfig synced(final SequencerConfig config) {
-            return config.withStorage(NodeStorage.of(config.directory(), config.aeronDirectory(), fileSyncLevel));
-        }
     }
 }

@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.sequencer;
 
-import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.client.lease.Lease;
 
 /** What must hold of the responses that concern one resource. One thread. */

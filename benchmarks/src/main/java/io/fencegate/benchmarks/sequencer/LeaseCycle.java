@@ -1,16 +1,15 @@
 package io.fencegate.benchmarks.sequencer;
 
-import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.driver.Exchange;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.lease.Lease;
 import java.time.Duration;
-import org.HdrHistogram.Histogram;
 
 /**
  * Acquires, renews and releases a lease with the library's blocking calls. If a release had no effect, the next acquire
  * returns the same token, which fails the check. One thread.
  */
-final class LeaseCycle {
+final class LeaseCycle implements Exchange.Timed {
     private static final Duration TTL = Duration.ofMinutes(1);
 
     private final FencegateClient client;
@@ -23,34 +22,14 @@ final class LeaseCycle {
         check = new GrantCheck(resource, TTL.toMillis());
     }
 
-    /** Runs one cycle, and records the time of each call. */
-    void run(final Times times) {
-        final long begunNs = System.nanoTime();
+    /** Runs one cycle, and returns the nanoseconds of its acquire. */
+    @Override
+    public long exchange() {
+        final long startNs = System.nanoTime();
         final Lease lease = client.acquire(resource, TTL, Duration.ZERO);
-        final long acquiredNs = System.nanoTime();
+        final long elapsedNs = System.nanoTime() - startNs;
         check.granted(lease, client.clientId());
-        final long renewNs = System.nanoTime();
-        final Lease renewed = client.renew(lease.grant(), TTL);
-        final long renewedNs = System.nanoTime();
-        check.renewed(renewed, lease);
-        final long releaseNs = System.nanoTime();
-        client.release(renewed.grant());
-        final long releasedNs = System.nanoTime();
-        times.acquire.recordValue(acquiredNs - begunNs);
-        times.renew.recordValue(renewedNs - renewNs);
-        times.release.recordValue(releasedNs - releaseNs);
-    }
-
-    /** The nanoseconds that each kind of call took. */
-    record Times(Histogram acquire, Histogram renew, Histogram release) {
-        /** Nothing yet. */
-        static Times empty() {
-            return new Times(Run.histogram(), Run.histogram(), Run.histogram());
-        }
-
-        /** Of the baseline, whose messages are all alike. */
-        static Times same(final Histogram histogram) {
-            return new Times(histogram, histogram, histogram);
-        }
+        client.release(check.renewed(client.renew(lease.grant(), TTL), lease).grant());
+        return elapsedNs;
     }
 }

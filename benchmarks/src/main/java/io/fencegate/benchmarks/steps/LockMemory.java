@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.steps;
 
 import com.sun.management.ThreadMXBean;
-import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;

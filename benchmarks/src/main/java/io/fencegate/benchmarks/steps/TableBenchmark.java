@@ -1,11 +1,11 @@
 package io.fencegate.benchmarks.steps;
 
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Run;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.harness.Paired;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,9 +5,9 @@ import io.fencegate.app.lifecycle.TerminalListener;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.benchmarks.local.WriteStream;
+import io.fencegate.benchmarks.peers.client.ConnectionPeer;
 import io.fencegate.benchmarks.peers.client.LoadProcess;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
-import io.fencegate.benchmarks.peers.load.Peer;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.PeerServer;
 import io.fencegate.benchmarks.peers.server.Programs;
@@ -130,32 +130,11 @@ public final class Testbed implements AutoCloseable {
         return loads;
     }
 
-    /**
-     * Starts load processes for a server of Fencegate. They stay off the core of one that spins.
-     *
-     * @param address the adapter's second argument, after the server's endpoints file
-     */
+    /** Starts load processes with the thread-safe API of a build. They stay off the core of a server that spins. */
     public MeasuredSystem startClients(
-            final String name,
-            final FencegateServer server,
-            final Class<? extends Peer> adapter,
-            final String address,
-            final int count)
-            throws IOException {
-        final Build own = new Build(name, installation.launcher(), Programs.OWN_CLASS_PATH);
-        return startClients(own, server, adapter, address, count);
-    }
-
-    /** Starts load processes with the client library of a build. */
-    public MeasuredSystem startClients(
-            final Build build,
-            final FencegateServer server,
-            final Class<? extends Peer> adapter,
-            final String address,
-            final int count)
-            throws IOException {
-        final String endpoints = server.endpointsFile().toString();
-        final List<String> command = Programs.ownJava(build.classPath(), adapter, endpoints, address);
+            final Build build, final FencegateServer server, final String url, final int count) throws IOException {
+        final List<String> command = Programs.ownJava(
+                build.classPath(), ConnectionPeer.class, server.directory().toString(), url);
         final List<String> placed = server.spins() ? PinnedLayout.besideServer(command, taskset()) : command;
         return new MeasuredSystem(build.name(), List.of(server.handle()), startLoads(placed, count));
     }

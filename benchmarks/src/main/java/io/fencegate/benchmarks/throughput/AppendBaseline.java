@@ -1,7 +1,8 @@
 package io.fencegate.benchmarks.throughput;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.local.RawQueue;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import org.agrona.BitUtil;
@@ -10,7 +11,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The cost of appending without Fencegate's code: the calling thread appends prepared payloads to a new queue. A record
- * has its number, modulo {@link #built()}, in its first and last eight bytes. One thread.
+ * has its number, modulo {@link #built()}, in its first and last eight bytes. It has a bare loop, because the load driver would
+ * slow it. One thread.
  */
 final class AppendBaseline implements AutoCloseable {
     private static final int BUILT_LENGTH_MAX = 256 << 10;
@@ -40,7 +42,7 @@ final class AppendBaseline implements AutoCloseable {
     }
 
     /** Appends {@code runIn} records that do not count, and then measures {@code writes}, or fewer if stopped. */
-    ThroughputBlock block(final long runIn, final long writes, final BooleanSupplier stopped) {
+    Block block(final long runIn, final long writes, final BooleanSupplier stopped) {
         append(runIn, stopped);
         final long startNs = System.nanoTime();
         final long counted = append(writes, stopped);
@@ -48,7 +50,7 @@ final class AppendBaseline implements AutoCloseable {
         if (queue.records() != appended) {
             throw new WrongResponseException("baseline appended=" + appended + " records=" + queue.records());
         }
-        return new ThroughputBlock(counted, nanos);
+        return new Block(nanos, counted, Block.emptyHistogram(), 0);
     }
 
     private long append(final long count, final BooleanSupplier stopped) {

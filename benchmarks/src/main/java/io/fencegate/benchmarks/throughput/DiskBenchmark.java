@@ -1,8 +1,10 @@
 package io.fencegate.benchmarks.throughput;
 
+import io.fencegate.benchmarks.driver.LoadDriver;
+import io.fencegate.benchmarks.driver.Pace;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.local.InProcessGateway;
-import io.fencegate.benchmarks.local.ResponseTimeout;
 import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
@@ -14,9 +16,9 @@ import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.benchmarks.throughput.SyncBaseline.Forcing;
-import io.fencegate.benchmarks.throughput.SyncBaseline.Limit;
 import io.fencegate.harness.Paired;
 import io.fencegate.storage.durability.Durability;
+import io.fencegate.storage.eventloop.GatewayCounter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +45,7 @@ public final class DiskBenchmark implements Benchmark {
     private static final int MESSAGE_LENGTH = 64;
     private static final int WRITERS = 64;
     private static final int THREADS = 3;
+    private static final long SYNC_COUNTED_MS = 2;
     private static final long BLOCK_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final DiskSpace diskSpace;
@@ -66,7 +69,7 @@ public final class DiskBenchmark implements Benchmark {
                     Measure.failed(ID, latencyOf(1), LATENCY, lack.get()),
                     Measure.failed(ID, sharingOf(WRITERS), WRITES_PER_SYNC, lack.get()));
         }
-        final Idling idling = idling(run.idling(), Runtime.getRuntime().availableProcessors());
+        final Idling idling = run.idling().forThreads(THREADS);
         final List<Measure> rows = new ArrayList<>();
         try (Scratch scratch = run.scratch();
                 InProcessDriver driver = InProcessDriver.waking();
@@ -87,18 +90,19 @@ public final class DiskBenchmark implements Benchmark {
 
     private static List<Measure> measure(
             final Run run, final Size size, final SystemConfig config, final SyncBaseline baseline) throws Exception {
-        final Limit limit = new Limit(size.writes(), BLOCK_NS);
+
         final Paired<SyncedBlock> pairs;
         try (InProcessGateway gateway = InProcessGateway.withOneSession(config)) {
-            final ClosedWriters writers = new ClosedWriters(
-                    gateway, new ResponseTimeout(config.idling().strategy()));
+            gateway.pause();
             pairs = run.rounds(size.warmups(), size.blocks())
-                    .compare(() -> writers.block(limit, run::isStopped), () -> baseline.block(limit, run::isStopped));
+                    .compare(
+                            () -> block(gateway, config.idling(), size.writes()),
+                            () -> baseline.block(size.writes(), BLOCK_NS));
             gateway.verify();
         }
         final int writers = config.writers();
         final Names lines = new Names("gateway-" + writers + "-writers", "floor-beside-" + writers + "-writers");
-        run.save("disk", lines, pairs, SyncedBlock::latencies);
+        run.save("disk", lines, pairs, synced -> synced.block().histogram());
         final Measure latency = Measure.ratio(
                         ID,
                         latencyOf(writers),
@@ -118,9 +122,27 @@ public final class DiskBenchmark implements Benchmark {
         return Measure.ofPairs(ID, sharingOf(writers), goal, pairs, figures);
     }
 
-    /** Spins only where each of the three threads has a core. */
-    static Idling idling(final Idling wanted, final int cores) {
-        return wanted == Idling.SPIN && cores < THREADS ? Idling.YIELD : wanted;
+    /** Measures one block in which each writer keeps one write pending. It must have synced at least once. */
+    static SyncedBlock block(final InProcessGateway gateway, final Idling idling, final int writesEach)
+            throws Exception {
+        final LoadDriver driver = idling.driver(gateway, Pace.BACK_TO_BACK, () -> false);
+        final long writes = (long) writesEach * gateway.writers();
+        gateway.resume();
+        driver.runIn(writes, BLOCK_NS);
+        final long syncsBefore = syncs(gateway);
+        driver.run(writes, BLOCK_NS);
+        final long syncs = syncs(gateway) - syncsBefore;
+        gateway.pause();
+        if (syncs < 1) {
+            throw new WrongResponseException("writes were acknowledged without a sync: syncs=" + syncs);
+        }
+        return new SyncedBlock(driver.result(), syncs);
+    }
+
+    /** The gateway lets responses leave before it counts the sync that they waited for. */
+    private static long syncs(final InProcessGateway gateway) throws InterruptedException {
+        Thread.sleep(SYNC_COUNTED_MS);
+        return gateway.counter(GatewayCounter.SYNCS);
     }
 
     private static String latencyOf(final int writers) {
@@ -140,7 +162,7 @@ public final class DiskBenchmark implements Benchmark {
         /** Bytes of all journals and queues together. */
         long length() {
             final long writers = 2L * (1 + WRITERS);
-            return DiskSpace.journaled(writers * (warmups + blocks) * (writes + Limit.RUN_IN), MESSAGE_LENGTH);
+            return DiskSpace.journaled(writers * (warmups + blocks) * (writes + writes / 10), MESSAGE_LENGTH);
         }
     }
 }

@@ -1,13 +1,12 @@
 package io.fencegate.benchmarks.throughput;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.BlockingCalls;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.local.RawQueue;
-import io.fencegate.benchmarks.run.Run;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.function.BooleanSupplier;
-import org.HdrHistogram.Histogram;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
@@ -47,28 +46,18 @@ final class SyncBaseline implements AutoCloseable {
         }
     }
 
-    /** Measures one block, after a few writes that do not count. */
-    SyncedBlock block(final Limit limit, final BooleanSupplier stopped) throws IOException {
-        for (int i = 0; i < Limit.RUN_IN; i++) {
-            write();
-            forcing.force(file);
-        }
-        final Histogram latencies = Run.histogram();
-        final long startNs = System.nanoTime();
-        long nowNs = startNs;
-        long writes = 0;
-        do {
-            final long beginNs = nowNs;
-            write();
-            forcing.force(file);
-            nowNs = System.nanoTime();
-            latencies.recordValue(nowNs - beginNs);
-            writes++;
-        } while (writes < limit.writes() && nowNs - startNs < limit.nanos() && !stopped.getAsBoolean());
+    /** Measures one block of at most so many writes and nanoseconds. */
+    SyncedBlock block(final long writes, final long durationNs) throws Exception {
+        final Block block = BlockingCalls.driver(this::writeAndSync, 0).block(writes, durationNs);
         if (queue.records() != appended) {
             throw new WrongResponseException("sync baseline appended=" + appended + " records=" + queue.records());
         }
-        return new SyncedBlock(writes, writes, latencies);
+        return new SyncedBlock(block, block.exchanges());
+    }
+
+    private void writeAndSync() throws IOException {
+        write();
+        forcing.force(file);
     }
 
     private void write() {
@@ -80,16 +69,5 @@ final class SyncBaseline implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.closeAll(file, queue);
-    }
-
-    /**
-     * When a block of synced writes ends. The time limit keeps a slow disk from timing out the waiting client.
-     *
-     * @param writes of each writer
-     * @param nanos the longest duration
-     */
-    record Limit(int writes, long nanos) {
-        /** Writes of each writer before those that count: they wake up the threads. */
-        static final int RUN_IN = 3;
     }
 }

@@ -1,20 +1,14 @@
 package io.fencegate.benchmarks.throughput;
 
-import org.HdrHistogram.Histogram;
+import io.fencegate.benchmarks.driver.Block;
 
-/**
- * A block of writes that are on disk when they are acknowledged.
- *
- * @param writes that were acknowledged, at least 1
- * @param syncs that their responses waited for
- * @param latencies from offer to response, in nanoseconds
- */
-record SyncedBlock(long writes, long syncs, Histogram latencies) {
+/** A block of writes that are on disk when they are acknowledged, and the syncs that they waited for. */
+record SyncedBlock(Block block, long syncs) {
     double p50() {
-        return latencies.getValueAtPercentile(50);
+        return block.nanosAt(50);
     }
 
     double writesPerSync() {
-        return (double) writes / syncs;
+        return (double) block.exchanges() / syncs;
     }
 }

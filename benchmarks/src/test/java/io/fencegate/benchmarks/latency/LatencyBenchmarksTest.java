@@ -38,6 +38,17 @@ class LatencyBenchmarksTest {
     }
 
     @Test
+    @Tag("full")
+    void aWriteUnderJmhOverEachTransport() throws Exception {
+        final List<Measure> rows = run(new JmhBenchmark(), () -> false);
+        assertEquals(
+                List.of(Outcome.REPORTED, Outcome.REPORTED),
+                rows.stream().map(Measure::outcome).toList(),
+                rows::toString);
+        rows.forEach(row -> assertTrue(row.figures().getFirst().spread().median() > 0, row::toString));
+    }
+
+    @Test
     void aWriteBesideIdleSessions() throws Exception {
         final List<Measure> rows = run(new SessionsBenchmark(), () -> false);
         assertEquals(List.of("P13", "P13"), rows.stream().map(Measure::id).toList());

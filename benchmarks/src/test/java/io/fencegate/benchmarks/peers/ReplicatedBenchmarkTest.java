@@ -43,7 +43,10 @@ class ReplicatedBenchmarkTest {
     @Tag("full")
     void measuresAgainstTheEchoingCluster() throws Exception {
         final List<Measure> rows = rows(UNINSTALLED.subList(0, 1), NONE);
-        assertEquals(List.of(Goal.atMost(1.3)), rows.stream().map(Measure::goal).toList(), rows::toString);
+        assertEquals(
+                List.of(Goal.atLeast(0.7), Goal.atMost(1.3)),
+                rows.stream().map(Measure::goal).toList(),
+                rows::toString);
         assertJudged(rows);
     }
 
@@ -63,13 +66,7 @@ class ReplicatedBenchmarkTest {
         };
         final List<Measure> rows = rows(
                 List.of(new ReplicatedSystem(
-                        "twin",
-                        "Twin",
-                        gateway,
-                        ports -> Programs.ownJava(MembersPeer.class, ports),
-                        "write",
-                        "nothing",
-                        false)),
+                        "twin", "Twin", gateway, ports -> Programs.ownJava(MembersPeer.class, ports), false)),
                 peer -> "installed");
         assertEquals(
                 List.of(Goal.atLeast(10), Goal.atMost(0.5)),
@@ -91,17 +88,9 @@ class ReplicatedBenchmarkTest {
 
     private List<Measure> rows(final List<ReplicatedSystem> systems, final Libraries libraries) throws Exception {
         final PeersSize size = new PeersSize(
-                systems.stream().map(ReplicatedSystem::name).toList(),
-                List.of(),
-                List.of(1),
-                List.of(0),
-                64,
-                0,
-                2,
-                TimeUnit.MILLISECONDS.toNanos(20),
-                false);
+                systems.stream().map(ReplicatedSystem::name).toList(), 64, 2, TimeUnit.MILLISECONDS.toNanos(20));
         final Installation installation = new Installation(launcher(), Programs.ofMachine(), libraries);
-        return new ReplicatedBenchmark(installation, size, List.of(8), systems)
+        return new ReplicatedBenchmark(installation, size, List.of(8, 1), systems)
                 .run(new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> {}));
     }
 

@@ -71,17 +71,10 @@ class ReportTest {
         }
         folder.histogram("ipc", "gateway", histogram);
         folder.histogram("ipc", "nothing", new Histogram(3));
-        folder.table("steps", "| a |\n");
+
         folder.rows("title", List.of(ROUND_TRIP));
         assertEquals(
-                Set.of(
-                        "environment.json",
-                        "table.md",
-                        "table.json",
-                        "steps.md",
-                        "ipc-gateway.hgrm",
-                        "ipc-nothing.hgrm",
-                        "ipc.png"),
+                Set.of("environment.json", "table.md", "table.json", "ipc-gateway.hgrm", "ipc-nothing.hgrm", "ipc.png"),
                 files(folder.folder()));
         assertTrue(Files.readString(folder.folder().resolve("table.md")).contains("![ipc](ipc.png)"));
         assertTrue(

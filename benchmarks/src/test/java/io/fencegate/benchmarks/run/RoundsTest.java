@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.harness.Paired;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,16 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.measure.Outcome;
+import io.fencegate.benchmarks.peers.server.EchoService;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Results;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
-import io.fencegate.benchmarks.run.WrongResponseException;
-import io.fencegate.benchmarks.sequencer.ClusterPair.Shape;
-import io.fencegate.benchmarks.sequencer.LeaseCycle.Times;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.lease.Lease;
 import java.nio.file.Path;
@@ -24,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.HdrHistogram.Histogram;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class AcquireBenchmarkTest {
     private static final String RESOURCE = "benchmarks/test";
-    private static final Shape ONE = new Shape(1, 0, Idling.YIELD);
 
     @TempDir
     Path directory;
@@ -47,21 +43,21 @@ class AcquireBenchmarkTest {
         try (Scratch logs = new Scratch(directory);
                 Scratch buffers = new Scratch(directory);
                 ClusterPair pair = pair(logs, buffers, EchoService::new)) {
-            final AcquireBenchmark.Size size = new AcquireBenchmark.Size(0, 2, 3, 1, 1);
-            final Run run = new Run(directory, Effort.SMOKE, Idling.BACKOFF, Results.NONE, () -> false, what -> {});
-            final List<Measure> rows = AcquireBenchmark.measure(run, ONE, pair, size, false);
+
+            final Run run = new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> {});
+            final List<Measure> rows = AcquireBenchmark.measure(run, pair);
             assertEquals(2, rows.size());
-            rows.forEach(row -> assertEquals(Outcome.REPORTED, row.outcome(), row::toString));
+            rows.forEach(row -> assertEquals(
+                    row.goal().evaluate(row.figures().get(0).spread().median()), row.outcome(), row::toString));
             rows.forEach(row -> assertTrue(row.figures().get(0).spread().median() > 0, row::toString));
 
             assertTrue(pair.leaders().matches("sequencer:0@\\d+,floor:0@\\d+"), pair::leaders);
             final double gatedPercent = pair.gatedPercent();
             assertTrue(gatedPercent >= 0, () -> "gatedPercent=" + gatedPercent);
 
-            everyCallIsCountedOnce(pair);
-            theLeaseGoesFromClientToClient(pair);
-            pair.echo().pipeline(300, 16);
-            assertTrue(new LeasePipeline(pair.client(), "benchmarks/many-", 8).run(50) > 0);
+            assertEquals(
+                    2,
+                    pair.ofSubject(new LeaseCycle(pair.client(), RESOURCE), 2).exchanges());
             aLeaseThatIsStillHeldIsNoNewGrant(pair);
         }
     }
@@ -75,30 +71,6 @@ class AcquireBenchmarkTest {
         assertThrows(
                 WrongResponseException.class,
                 () -> ClusterPair.checkSame("sequencer:none,floor:2@0", "sequencer:none,floor:2@0"));
-    }
-
-    private static void everyCallIsCountedOnce(final ClusterPair pair) {
-        final Times times = Times.empty();
-        final LeaseCycle cycle = new LeaseCycle(pair.client(), RESOURCE);
-        cycle.run(times);
-        cycle.run(times);
-        List.of(times.acquire(), times.renew(), times.release())
-                .forEach(histogram -> assertEquals(2, histogram.getTotalCount()));
-    }
-
-    private static void theLeaseGoesFromClientToClient(final ClusterPair pair) {
-        try (FencegateClient first = pair.newClient();
-                FencegateClient second = pair.newClient()) {
-            final Histogram times = Run.histogram();
-            final HandOver handOver = new HandOver(first, second, "benchmarks/handed-over");
-            handOver.run(times);
-            assertEquals(
-                    second.clientId(), first.describe("benchmarks/handed-over").holder());
-            handOver.run(times);
-            assertEquals(
-                    first.clientId(), second.describe("benchmarks/handed-over").holder());
-            assertEquals(2, times.getTotalCount());
-        }
     }
 
     /** What a release that did nothing would lead to. */
@@ -118,14 +90,14 @@ class AcquireBenchmarkTest {
                 Scratch buffers = new Scratch(directory);
                 ClusterPair pair = pair(logs, buffers, LyingEcho::new)) {
             final WrongResponseException wrong =
-                    assertThrows(WrongResponseException.class, () -> pair.echo().exchange());
-            assertTrue(wrong.getMessage().contains("answered=0"), wrong::getMessage);
+                    assertThrows(WrongResponseException.class, () -> pair.ofBaseline(new byte[64], 1));
+            assertTrue(wrong.getMessage().contains("the echo differs"), wrong::getMessage);
         }
     }
 
     private static ClusterPair pair(
             final Scratch logs, final Scratch buffers, final Supplier<? extends ClusteredService> baseline) {
-        return new ClusterPair(ONE, logs.directory(), buffers.directory(), RESOURCE, baseline);
+        return new ClusterPair(1, logs.directory(), buffers.directory(), baseline);
     }
 
     /** Answers with one bit changed, in the last byte. */

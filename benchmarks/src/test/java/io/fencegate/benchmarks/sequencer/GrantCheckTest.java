@@ -3,13 +3,13 @@ package io.fencegate.benchmarks.sequencer;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
 import org.junit.jupiter.api.Test;
 
-/** {@link GrantCheck} and {@link LeasePipeline#checkTokens}: which answers a run bears. */
+/** {@link GrantCheck} : which answers a run bears. */
 class GrantCheckTest {
     private static final long TTL_MS = 1_000;
 
@@ -42,12 +42,6 @@ class GrantCheckTest {
         assertThrows(WrongResponseException.class, () -> check.renewed(lease("invoices", 5, 7, 99, TTL_MS), held));
         assertThrows(WrongResponseException.class, () -> check.renewed(lease("orders", 5, 8, 99, TTL_MS), held));
         assertThrows(WrongResponseException.class, () -> check.renewed(lease("orders", 5, 7, 99, 0), held));
-    }
-
-    @Test
-    void noTokenIsIssuedTwice() {
-        LeasePipeline.checkTokens(new long[] {3, 1, 2});
-        assertThrows(WrongResponseException.class, () -> LeasePipeline.checkTokens(new long[] {3, 1, 2, 3}));
     }
 
     private static Lease lease(

@@ -3,9 +3,9 @@ package io.fencegate.benchmarks.steps;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.benchmarks.steps.MemoryBenchmark.Sample;
 import java.util.List;
 import org.junit.jupiter.api.Test;

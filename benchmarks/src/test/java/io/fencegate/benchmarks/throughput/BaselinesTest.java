@@ -4,12 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.benchmarks.throughput.SyncBaseline.Limit;
+import io.fencegate.benchmarks.driver.Block;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
@@ -29,9 +28,9 @@ class BaselinesTest {
         final int built;
         try (AppendBaseline baseline = new AppendBaseline(directory, LENGTH)) {
             built = baseline.built();
-            final ThroughputBlock flow = baseline.block(300, 5_000, () -> false);
-            assertEquals(5_000, flow.writes());
-            assertTrue(flow.nanos() > 0);
+            final Block flow = baseline.block(300, 5_000, () -> false);
+            assertEquals(5_000, flow.exchanges());
+            assertTrue(flow.elapsedNs() > 0);
         }
 
         final List<long[]> records = records();
@@ -47,14 +46,14 @@ class BaselinesTest {
     void aStoppedBaselineCountsOnlyWhatItWrote() {
         final long counted;
         try (AppendBaseline baseline = new AppendBaseline(directory, LENGTH)) {
-            counted = baseline.block(1, 100_000, () -> true).writes();
+            counted = baseline.block(1, 100_000, () -> true).exchanges();
         }
         assertTrue(counted < 100_000);
         assertEquals(counted + 1, records().size());
     }
 
     @Test
-    void theSyncBaselineForcesItsFileOnceForEachRecord() throws IOException {
+    void theSyncBaselineForcesItsFileOnceForEachRecord() throws Exception {
         final List<Integer> recordsAtForce = new ArrayList<>();
         final SyncedBlock flow;
         try (SyncBaseline baseline = new SyncBaseline(directory, LENGTH, file -> {
@@ -62,12 +61,12 @@ class BaselinesTest {
             recordsAtForce.add(records().size());
             file.force(false);
         })) {
-            flow = baseline.block(new Limit(20, TimeUnit.MINUTES.toNanos(1)), () -> false);
+            flow = baseline.block(20, Long.MAX_VALUE);
         }
-        assertEquals(20, flow.writes());
+        assertEquals(20, flow.block().exchanges());
         assertEquals(20, flow.syncs());
-        assertEquals(20, flow.latencies().getTotalCount());
-        assertEquals(Limit.RUN_IN + 20, recordsAtForce.size());
+        assertEquals(20, flow.block().histogram().getTotalCount());
+        assertEquals(2 + 20, recordsAtForce.size());
         for (int i = 0; i < recordsAtForce.size(); i++) {
             // One more was written when the baseline was made.
             assertEquals(i + 2, recordsAtForce.get(i), "records when sync " + i + " began");
@@ -79,7 +78,7 @@ class BaselinesTest {
         try (SyncBaseline baseline = new SyncBaseline(directory, LENGTH, file -> {
             throw new IOException("no disk");
         })) {
-            assertThrows(IOException.class, () -> baseline.block(new Limit(1, Long.MAX_VALUE), () -> false));
+            assertThrows(IOException.class, () -> baseline.block(1, Long.MAX_VALUE));
         }
     }
 

@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.local.InProcessGateway;
-import io.fencegate.benchmarks.local.ResponseTimeout;
 import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Measure;
@@ -17,9 +18,7 @@ import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Results;
 import io.fencegate.benchmarks.run.Run;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.benchmarks.throughput.SyncBaseline.Forcing;
-import io.fencegate.benchmarks.throughput.SyncBaseline.Limit;
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.durability.Durability;
@@ -27,7 +26,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,14 +69,14 @@ class ThroughputBenchmarksTest {
     }
 
     @Test
-    void aBlockOfTheGatewayWritesAllThatItCountsAndIsGone() throws IOException {
+    void aBlockOfTheGatewayWritesAllThatItCountsAndIsGone() throws Exception {
         try (InProcessDriver driver = InProcessDriver.waking()) {
             final ThroughputBenchmark.Size size = new ThroughputBenchmark.Size(LENGTH, 0, 1, 2_000);
             final SystemConfig config = config(driver, Durability.PROCESS, 1);
-            final ThroughputBlock flow = ThroughputBenchmark.subject(config, size, () -> {}, () -> false);
-            assertEquals(2_000, flow.writes());
-            final ThroughputBlock stopped = ThroughputBenchmark.subject(config, size, () -> {}, () -> true);
-            assertTrue(stopped.writes() < 2_000, "writes=" + stopped.writes());
+            final Block flow = ThroughputBenchmark.subject(config, size, () -> {}, () -> false);
+            assertEquals(2_000, flow.exchanges());
+            final Block stopped = ThroughputBenchmark.subject(config, size, () -> {}, () -> true);
+            assertTrue(stopped.exchanges() < 2_000, "writes=" + stopped.exchanges());
         }
         assertNothingLeft();
     }
@@ -92,37 +90,37 @@ class ThroughputBenchmarksTest {
     }
 
     @Test
-    void everyWriterHasOneWriteUnderWayAndAnswersWaitForSyncs() throws IOException {
+    void everyWriterHasOneWriteUnderWayAndAnswersWaitForSyncs() throws Exception {
         try (InProcessDriver driver = InProcessDriver.waking();
                 InProcessGateway gateway = InProcessGateway.withOneSession(config(driver, Durability.DISK, 5))) {
-            final ClosedWriters writers = new ClosedWriters(gateway, new ResponseTimeout(Idling.YIELD.strategy()));
-            final SyncedBlock flow = writers.block(new Limit(4, TimeUnit.MINUTES.toNanos(1)), () -> false);
-            assertEquals(5 * 4, flow.writes());
-            assertEquals(flow.writes(), flow.latencies().getTotalCount());
+
+            final SyncedBlock flow = DiskBenchmark.block(gateway, Idling.YIELD, 4);
+            assertEquals(5 * 4, flow.block().exchanges());
+            assertEquals(flow.block().exchanges(), flow.block().histogram().getTotalCount());
             assertTrue(flow.syncs() >= 4, "one writer's writes cannot share a sync: syncs=" + flow.syncs());
-            // Whoever is answered sooner writes more: what is even is what all wrote, and each took part both times.
+            // A writer that gets its responses sooner writes more. The run-in adds a tenth.
             assertEquals(
-                    5 * (Limit.RUN_IN + 4),
+                    2 + 5 * 4,
                     gateway.streams().stream()
                             .mapToLong(WriteStream::acknowledged)
                             .sum());
-            gateway.streams().forEach(stream -> assertTrue(stream.acknowledged() >= 2));
+            gateway.streams().forEach(stream -> assertTrue(stream.acknowledged() >= 1));
             gateway.verify();
         }
     }
 
     @Test
-    void aBlockWithoutSyncsIsVoid() throws IOException {
+    void aBlockWithoutSyncsIsVoid() throws Exception {
         try (InProcessDriver driver = InProcessDriver.waking();
                 InProcessGateway gateway = InProcessGateway.withOneSession(config(driver, Durability.PROCESS, 1))) {
-            final ClosedWriters writers = new ClosedWriters(gateway, new ResponseTimeout(Idling.YIELD.strategy()));
-            assertThrows(WrongResponseException.class, () -> writers.block(new Limit(2, Long.MAX_VALUE), () -> false));
+
+            assertThrows(WrongResponseException.class, () -> DiskBenchmark.block(gateway, Idling.YIELD, 2));
 
             final WriteStream stream = gateway.streams().get(0);
             final long last = stream.acknowledged();
             assertThrows(WrongResponseException.class, () -> stream.onAccepted(last, Verdict.ACCEPTED, 1, 1_000));
             assertThrows(WrongResponseException.class, () -> stream.onAccepted(last + 1, Verdict.ACCEPTED, 1, 1_000));
-            assertTrue(stream.offer());
+            assertTrue(stream.offer(0));
             assertThrows(WrongResponseException.class, () -> stream.onAccepted(last + 1, Verdict.DUPLICATE, 1, 1_000));
             assertThrows(WrongResponseException.class, () -> stream.onAccepted(last + 1, Verdict.ACCEPTED, 2, 1_000));
             assertThrows(WrongResponseException.class, () -> stream.onAccepted(last + 1, Verdict.ACCEPTED, 1, 1));
@@ -132,9 +130,10 @@ class ThroughputBenchmarksTest {
 
     @Test
     void threadsSpinOnlyWhereEachHasACore() {
-        assertEquals(Idling.YIELD, DiskBenchmark.idling(Idling.SPIN, 2));
-        assertEquals(Idling.SPIN, DiskBenchmark.idling(Idling.SPIN, 3));
-        assertEquals(Idling.BACKOFF, DiskBenchmark.idling(Idling.BACKOFF, 2));
+        final int cores = Runtime.getRuntime().availableProcessors();
+        assertEquals(Idling.YIELD, Idling.SPIN.forThreads(cores + 1));
+        assertEquals(Idling.SPIN, Idling.SPIN.forThreads(cores));
+        assertEquals(Idling.YIELD, Idling.YIELD.forThreads(cores));
     }
 
     private SystemConfig config(final InProcessDriver driver, final Durability durability, final int writers) {

@@ -3,14 +3,14 @@ package io.fencegate.benchmarks.latency.system;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
+import io.fencegate.benchmarks.driver.SystemUnderTest;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.local.FreeEndpoints;
 import io.fencegate.benchmarks.local.Gate;
 import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.local.SystemConfig;
-import io.fencegate.benchmarks.local.SystemUnderTest;
 import io.fencegate.benchmarks.peers.server.EchoServer;
 import io.fencegate.benchmarks.run.Transport;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
@@ -23,7 +23,7 @@ import org.agrona.concurrent.AgentRunner;
  * <p>The echo has the whole message, where the gateway's response has a fixed length of about 64 bytes. So this is no
  * baseline for much longer messages. Client thread, except for {@link EchoAgent}.
  */
-public final class EchoBaseline implements SystemUnderTest {
+public final class EchoBaseline implements SystemUnderTest, AutoCloseable {
     /** The name of the echoing thread. */
     public static final String THREAD_NAME = "floor-echo";
 

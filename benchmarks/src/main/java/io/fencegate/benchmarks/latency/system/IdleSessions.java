@@ -1,9 +1,9 @@
 package io.fencegate.benchmarks.latency.system;
 
 import io.aeron.Aeron;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.local.InProcessGateway;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.gateway.GatewaySession;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.latency.system;
 
 import io.fencegate.assembly.role.MemberAddresses;
-import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.maintenance.NodeState;

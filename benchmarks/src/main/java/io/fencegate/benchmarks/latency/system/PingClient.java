@@ -7,9 +7,9 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
-import io.fencegate.benchmarks.local.SystemUnderTest;
+import io.fencegate.benchmarks.driver.SystemUnderTest;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.peers.server.EchoServer;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -79,10 +79,5 @@ public final class PingClient implements SystemUnderTest {
         }
         acknowledged = expected;
         responses.onResponse(0);
-    }
-
-    @Override
-    public void close() {
-        // The streams are closed with the Aeron client.
     }
 }

@@ -25,7 +25,6 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /** Fencegate through its thread-safe API. */
@@ -42,9 +41,9 @@ public final class ConnectionPeer implements Peer {
         this.revokeCommand = revokeCommand;
     }
 
-    /** Serves load commands. The arguments are the server's endpoints file and a connection string. */
+    /** Serves load commands. The arguments are the server's data directory and a connection string. */
     public static void main(final String[] args) throws Exception {
-        PeerLoad.serveProcess(new ConnectionPeer(Path.of(args[0]).getParent(), args[1], List.of()));
+        PeerLoad.serveProcess(new ConnectionPeer(Path.of(args[0]), args[1], List.of()));
     }
 
     /** The load process of a cluster, which has no local data directory. */
@@ -188,9 +187,6 @@ public final class ConnectionPeer implements Peer {
 
     /** Unlike a bare lease, each acquire also raises the fence. */
     private static final class Locking implements PeerLock {
-        /** The library may be that of an earlier release. */
-        private static final boolean HAS_SINGLE_CALL = Stream.of(FencedMutex.class.getMethods())
-                .anyMatch(method -> method.getName().equals("write"));
 
         private final FencedMutex mutex;
         private final FencedLock lock;
@@ -223,8 +219,8 @@ public final class ConnectionPeer implements Peer {
         }
 
         @Override
-        public boolean writeOnce(final byte[] payload) throws Exception {
-            return HAS_SINGLE_CALL ? mutex.write(payload).verdict().isSuccess() : PeerLock.super.writeOnce(payload);
+        public boolean writeOnce(final byte[] payload) throws InterruptedException {
+            return mutex.write(payload).verdict().isSuccess();
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.fencegate.benchmarks.peers.load.Peer;
 import io.fencegate.benchmarks.peers.load.PeerClient;
 import io.fencegate.benchmarks.peers.load.PeerLoad;
 import io.fencegate.benchmarks.peers.server.ServerGroup;
+import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.cluster.config.MemberAddress;
 
@@ -30,7 +31,8 @@ public final class EchoPeer implements Peer {
 
     @Override
     public PeerClient connect() {
-        return new EchoSession(driver.aeronDirectoryName(), ingressEndpoints);
+        return new EchoSession(
+                driver.aeronDirectoryName(), ingressEndpoints, ClientConfig.IDLE_STRATEGIES_DEFAULT.get());
     }
 
     @Override

@@ -3,12 +3,15 @@ package io.fencegate.benchmarks.peers.client;
 import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.logbuffer.Header;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.peers.load.FencedWrites;
 import io.fencegate.benchmarks.peers.load.PeerClient;
+import io.fencegate.benchmarks.peers.load.Pipeline;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.transport.wakeup.DriverAccess;
-import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -16,19 +19,23 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An Aeron Cluster session that runs its media driver and idles as Fencegate's client does. Every echo must equal its
- * message. One thread at a time.
+ * The client of an echoing Aeron Cluster, on the channels that Fencegate's client uses. Every echo must equal the oldest
+ * pending message. One thread at a time.
  */
-final class EchoSession implements PeerClient {
+public final class EchoSession implements PeerClient, Pipeline {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private final IdleStrategy idle = ClientConfig.IDLE_STRATEGIES_DEFAULT.get();
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
+    private final Queue<byte[]> pending = new ArrayDeque<>();
+    private final Queue<byte[]> echoes = new ArrayDeque<>();
+    private final IdleStrategy idle;
     private final AeronCluster cluster;
     private final DriverAccess driver;
-    private byte[] echo = new byte[0];
+    private byte[] last;
 
-    EchoSession(final String aeronDirectory, final String ingressEndpoints) {
+    /** Connects through the media driver in a directory, and runs or wakes that as Fencegate's client does. */
+    public EchoSession(final String aeronDirectory, final String ingressEndpoints, final IdleStrategy idle) {
+        this.idle = idle;
         cluster = AeronCluster.connect(new AeronCluster.Context()
                 .aeronDirectoryName(aeronDirectory)
                 .messageTimeoutNs(TIMEOUT_NS)
@@ -39,25 +46,69 @@ final class EchoSession implements PeerClient {
         driver = new DriverAccess(aeronDirectory);
     }
 
+    /** Sends a message, and waits for its echo. */
+    public void exchange(final byte[] payload) {
+        send(payload);
+        receive();
+    }
+
+    /** Keeps the session alive while another system is measured. */
+    public void keepAlive() {
+        if (!cluster.sendKeepAlive()) {
+            throw new WrongResponseException("the echoing cluster refused a keep-alive");
+        }
+        cluster.pollEgress();
+    }
+
+    @Override
+    public void send(final byte[] payload) {
+        final long startNs = System.nanoTime();
+        message.wrap(payload);
+        idle.reset();
+        long result;
+        while ((result = cluster.offer(message, 0, payload.length)) < 0) {
+            if (result == Publication.CLOSED || result == Publication.MAX_POSITION_EXCEEDED) {
+                throw new WrongResponseException("the echo session has ended: " + Publication.errorString(result));
+            }
+            poll(startNs);
+        }
+        driver.onPublished();
+        pending.add(payload.clone());
+    }
+
+    @Override
+    public boolean receive() {
+        final long startNs = System.nanoTime();
+        idle.reset();
+        while (echoes.isEmpty()) {
+            poll(startNs);
+        }
+        last = echoes.remove();
+        if (!Arrays.equals(last, pending.remove())) {
+            throw new WrongResponseException("the echo differs from the message: length=" + last.length);
+        }
+        return true;
+    }
+
     @Override
     public FencedWrites open(final String resource, final long token) {
         return new FencedWrites() {
             @Override
-            public boolean write(final byte[] payload) throws IOException {
+            public boolean write(final byte[] payload) {
                 exchange(payload);
                 return true;
             }
 
             @Override
-            public void close() {
-                // Nothing is held but the session.
+            public Pipeline pipeline() {
+                return EchoSession.this;
             }
         };
     }
 
     @Override
     public byte[] read(final String resource) {
-        return echo.clone();
+        return last;
     }
 
     @Override
@@ -65,31 +116,13 @@ final class EchoSession implements PeerClient {
         CloseHelper.closeAll(driver, cluster);
     }
 
-    private void exchange(final byte[] payload) throws IOException {
-        final long startNs = System.nanoTime();
-        message.wrap(payload);
-        idle.reset();
-        long result;
-        while ((result = cluster.offer(message, 0, payload.length)) < 0) {
-            if (result == Publication.CLOSED || result == Publication.MAX_POSITION_EXCEEDED) {
-                throw new IOException("the echo session has ended: " + Publication.errorString(result));
-            }
-            driver.poll();
-            idle(startNs);
-        }
-        driver.onPublished();
-        driver.poll();
-        while (cluster.pollEgress() == 0 || !Arrays.equals(payload, echo)) {
-            idle(startNs);
-            driver.poll();
-        }
-    }
-
-    private void idle(final long startNs) throws IOException {
+    private void poll(final long startNs) {
         if (System.nanoTime() - startNs > TIMEOUT_NS) {
-            throw new IOException("no matching echo: leader=" + cluster.leaderMemberId());
+            throw new WrongResponseException(
+                    "no echo: leader=" + cluster.leaderMemberId() + " pending=" + pending.size());
         }
-        idle.idle(0);
+        driver.poll();
+        idle.idle(cluster.pollEgress());
     }
 
     private void onMessage(
@@ -99,9 +132,8 @@ final class EchoSession implements PeerClient {
             final int offset,
             final int length,
             final Header header) {
-        if (echo.length != length) {
-            echo = new byte[length];
-        }
+        final byte[] echo = new byte[length];
         buffer.getBytes(offset, echo);
+        echoes.add(echo);
     }
 }

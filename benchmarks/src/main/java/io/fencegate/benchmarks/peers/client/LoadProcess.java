@@ -1,20 +1,20 @@
 package io.fencegate.benchmarks.peers.client;
 
-import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.peers.server.Programs;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The process in which a system's clients run. It takes the commands of {@link
@@ -24,11 +24,12 @@ import java.util.concurrent.TimeUnit;
 public final class LoadProcess implements AutoCloseable {
     private static final long ANSWER_DEADLINE_MS = TimeUnit.SECONDS.toMillis(180);
     private static final long STOP_DEADLINE_S = 5;
-    private static final String END = "the process ended";
 
     private final Process process;
     private final PrintStream commands;
-    private final BlockingQueue<String> responses = new ArrayBlockingQueue<>(16);
+    private final BufferedReader responses;
+    private final ExecutorService reader = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("load-responses").daemon().factory());
 
     /** Starts a command in a directory, where {@code load.log} has its standard error. */
     public LoadProcess(final List<String> command, final Path directory) throws IOException {
@@ -37,24 +38,7 @@ public final class LoadProcess implements AutoCloseable {
                 .redirectError(directory.resolve("load.log").toFile())
                 .start();
         commands = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
-        final InputStream output = process.getInputStream();
-        final Thread reader = new Thread(() -> read(output), "load-answers");
-        reader.setDaemon(true);
-        reader.start();
-    }
-
-    private void read(final InputStream output) {
-        try (BufferedReader lines = new BufferedReader(new InputStreamReader(output, StandardCharsets.UTF_8))) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                responses.put(line);
-            }
-            responses.put(END);
-        } catch (final IOException broken) {
-            responses.clear();
-            responses.add(END);
-        } catch (final InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-        }
+        responses = process.inputReader(StandardCharsets.UTF_8);
     }
 
     /**
@@ -71,13 +55,15 @@ public final class LoadProcess implements AutoCloseable {
     private String awaitAnswer(final String command) throws IOException {
         final String answer;
         try {
-            answer = responses.poll(ANSWER_DEADLINE_MS, TimeUnit.MILLISECONDS);
+            answer = reader.submit(responses::readLine).get(ANSWER_DEADLINE_MS, TimeUnit.MILLISECONDS);
+        } catch (final ExecutionException | TimeoutException failure) {
+            throw new IOException("no answer from the peer's load: command=" + command, failure);
         } catch (final InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IOException("stopped while the peer's load works", stopped);
         }
         if (answer == null) {
-            throw new IOException("no answer from the peer's load: command=" + command);
+            throw new IOException("the peer's load has ended: command=" + command);
         }
         if (answer.startsWith("wrong ")) {
             throw new WrongResponseException(answer.substring("wrong ".length()));
@@ -112,6 +98,7 @@ public final class LoadProcess implements AutoCloseable {
     @Override
     public void close() {
         commands.close();
+        reader.shutdown();
         try {
             if (process.waitFor(STOP_DEADLINE_S, TimeUnit.SECONDS)) {
                 return;

@@ -1,9 +1,10 @@
 package io.fencegate.benchmarks.peers.client;
 
-import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.driver.Block;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +27,24 @@ public record MeasuredSystem(String name, List<ProcessHandle> servers, List<Load
      * @param serverCores CPU time of the server and its child processes, divided by the elapsed time
      * @param clientCores the same for the clients
      */
-    public record Sample(Block block, double serverCores, double clientCores) {}
+    public record Sample(Block block, double serverCores, double clientCores) {
+        /** Describes the mean CPU use of a system's samples. A mean, because the kernel counts in ticks of 10 ms. */
+        public static String cpuNote(final String system, final List<Sample> samples) {
+            return "CPU of " + system + ": server " + percent(samples, Sample::serverCores) + " %, clients "
+                    + percent(samples, Sample::clientCores) + " %";
+        }
+
+        private static long percent(final List<Sample> samples, final ToDoubleFunction<Sample> cores) {
+            return Math.round(
+                    100 * samples.stream().mapToDouble(cores).average().orElse(0));
+        }
+    }
+
+    /** Returns the processes of its servers and clients. */
+    public List<ProcessHandle> processes() {
+        return Stream.concat(servers.stream(), loads.stream().map(LoadProcess::handle))
+                .toList();
+    }
 
     /**
      * Measures one block.

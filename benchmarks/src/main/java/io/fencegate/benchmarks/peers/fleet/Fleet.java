@@ -1,10 +1,9 @@
 package io.fencegate.benchmarks.peers.fleet;
 
 import io.fencegate.benchmarks.measure.Goal;
-import io.fencegate.benchmarks.peers.client.CompilerTime;
-import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.load.FleetClient;
 import io.fencegate.benchmarks.peers.server.ServerGroup;
+import io.fencegate.benchmarks.peers.usage.ThreadUsage;
 import io.fencegate.benchmarks.run.Run;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -160,11 +159,16 @@ final class Fleet {
     }
 
     private Usage measureUsage(final int seconds) throws IOException, InterruptedException {
-        final CpuUse ofServers = new CpuUse(servers.handles());
-        final CpuUse ofClients =
-                new CpuUse(groups.stream().map(group -> group.load().handle()).toList());
+        final long startNs = System.nanoTime();
+        final ThreadUsage.Meter ofServers = new ThreadUsage.Meter(servers.handles());
+        final ThreadUsage.Meter ofClients = new ThreadUsage.Meter(
+                groups.stream().map(group -> group.load().handle()).toList());
         sleepUntil(System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
-        final Usage usage = new Usage(ofServers.percent(), ofClients.percent(), ServerMemory.of(servers.handles()));
+        final double percentNs = (System.nanoTime() - startNs) / 100.0;
+        final Usage usage = new Usage(
+                ofServers.read().cpuNs() / percentNs,
+                ofClients.read().cpuNs() / percentNs,
+                ServerMemory.of(servers.handles()));
         results.print(String.format(
                 Locale.ROOT,
                 "clients=%d serverCpu=%.1f%% clientCpu=%.1f%% %s",
@@ -181,26 +185,6 @@ final class Fleet {
                 throw new CancellationException();
             }
             TimeUnit.NANOSECONDS.sleep(Math.min(leftNs, TimeUnit.MILLISECONDS.toNanos(POLL_MS)));
-        }
-    }
-
-    /** The CPU time of processes since its creation, without their JIT compilers. */
-    private static final class CpuUse {
-        private final long startNs = System.nanoTime();
-        private final List<ProcessHandle> processes;
-        private final CompilerTime compilers;
-        private final long usedNs;
-
-        CpuUse(final List<ProcessHandle> processes) throws IOException {
-            this.processes = processes;
-            usedNs = MeasuredSystem.cpuNs(processes);
-            compilers = new CompilerTime(new MeasuredSystem("", processes, List.of()));
-            compilers.advanceNs();
-        }
-
-        double percent() throws IOException {
-            final long elapsedNs = System.nanoTime() - startNs;
-            return 100.0 * (MeasuredSystem.cpuNs(processes) - usedNs - compilers.advanceNs()) / elapsedNs;
         }
     }
 }

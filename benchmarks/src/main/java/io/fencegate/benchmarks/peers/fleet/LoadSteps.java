@@ -1,11 +1,11 @@
 package io.fencegate.benchmarks.peers.fleet;
 
+import io.fencegate.benchmarks.driver.Block;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.peers.fleet.client.JavaHolders;
 import io.fencegate.benchmarks.peers.fleet.client.Workers;
 import io.fencegate.benchmarks.peers.load.FleetClient;
 import io.fencegate.benchmarks.peers.load.FleetLoad;
-import io.fencegate.benchmarks.run.Run;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +116,7 @@ record LoadSteps(FencegateHosts hosts, ClientGroup group, FleetResults results) 
 
     /** Each write is weighted by its share of the time, so that many quick ones do not hide a stall. */
     private static double medianMs(final FleetClient quiet, final Future<?> until) throws Exception {
-        final Histogram times = Run.histogram();
+        final Histogram times = Block.emptyHistogram();
         do {
             Thread.sleep(QUIET_PAUSE_MS);
             final long startNs = System.nanoTime();

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -104,18 +105,12 @@ public final class ClusterBenchmark implements Benchmark {
         }
     }
 
-    /** A failure becomes a row, and the later steps still run. */
     private void attempt(final Run run, final String what, final Step step) {
-        if (run.isStopped()) {
-            results.add(Measure.skipped("", what, Goal.reported(), Run.NOT_STARTED));
-            return;
-        }
-        run.reportProgress(what);
-        try {
+        final Callable<List<Measure>> part = () -> {
             step.run();
-        } catch (final Exception failure) {
-            results.add(Measure.failed("", what, Goal.reported(), Run.reasonOf(failure)));
-        }
+            return List.of();
+        };
+        run.attempt(what, part).forEach(results::add);
         results.print();
     }
 }

@@ -5,10 +5,11 @@ import static io.fencegate.benchmarks.measure.Goal.atMost;
 import static io.fencegate.benchmarks.measure.Goal.reported;
 
 import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.peers.Metric;
 import java.util.List;
 
 /** A timed load on three hosts. Its goals are for Fencegate's figure divided by ZooKeeper's. Immutable. */
-record ClusterJob(String name, JobLoad load, Job.Metric metric, Goal tlsGoal, Goal udpGoal) {
+record ClusterJob(String name, JobLoad load, Metric metric, Goal tlsGoal, Goal udpGoal) {
     static final String IDLE = "idle-replicated";
     static final String COST = "cost-replicated";
     static final ClusterJob EVERYDAY = p50("everyday-replicated", JobLoad.EVERYDAY, atMost(0.8), atMost(0.6));
@@ -17,7 +18,7 @@ record ClusterJob(String name, JobLoad load, Job.Metric metric, Goal tlsGoal, Go
             p50("single-call-replicated", JobLoad.SINGLE_CALL_FEW, reported(), atMost(0.5));
     static final ClusterJob CYCLE = p50("cycle-replicated", JobLoad.CYCLE, atMost(1), atMost(0.9));
     static final ClusterJob LARGE =
-            new ClusterJob("large-replicated", JobLoad.LARGE, Job.Metric.RATE, atLeast(1.2), atLeast(1.2));
+            new ClusterJob("large-replicated", JobLoad.LARGE, Metric.RATE, atLeast(1.2), atLeast(1.2));
 
     /** The jobs that follow the warm-up. */
     static final List<String> WARM = List.of(WRITE.name, SINGLE_CALL.name, CYCLE.name, COST, LARGE.name);
@@ -26,7 +27,7 @@ record ClusterJob(String name, JobLoad load, Job.Metric metric, Goal tlsGoal, Go
     private static final int LARGE_BLOCK_FACTOR = 3;
 
     private static ClusterJob p50(final String name, final JobLoad load, final Goal tlsGoal, final Goal udpGoal) {
-        return new ClusterJob(name, load, Job.Metric.P50, tlsGoal, udpGoal);
+        return new ClusterJob(name, load, Metric.P50, tlsGoal, udpGoal);
     }
 
     Goal goal(final ClusterSize.Link link) {

@@ -1,6 +1,9 @@
 package io.fencegate.benchmarks.peers.jobs;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.peers.Metric;
 import io.fencegate.benchmarks.peers.PeersSize;
 import io.fencegate.benchmarks.peers.WarmUp;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
@@ -8,10 +11,8 @@ import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import io.fencegate.benchmarks.peers.jobs.Clusters.Client;
 import io.fencegate.benchmarks.peers.jobs.Clusters.Cluster;
 import io.fencegate.benchmarks.peers.jobs.Clusters.Turn;
-import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.usage.GcLogs;
 import io.fencegate.benchmarks.run.Run;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.harness.Spread;
 import java.io.IOException;
 import java.time.Duration;
@@ -104,10 +105,10 @@ final class ClusterRun {
         clusters.begin(turn);
         final GcLogs logs = new GcLogs(client.cluster().hosts().servers().directories());
         final long startNs = System.nanoTime();
-        final long beforeNs = clusters.shares().othersCpuNs(client.processes());
+        final long beforeNs = clusters.shares().othersCpuNs(client.system().processes());
         final Sample sample = client.system()
                 .measure(job.load().command(), job.blockNs(size), job.load().argument());
-        final double othersNs = clusters.shares().othersCpuNs(client.processes()) - beforeNs;
+        final double othersNs = clusters.shares().othersCpuNs(client.system().processes()) - beforeNs;
         final double otherCores = othersNs / (System.nanoTime() - startNs);
         checkDelayed(turn.system(), sample.block(), turn.delay());
         if (job.load() == JobLoad.LARGE) {
@@ -138,8 +139,8 @@ final class ClusterRun {
 
     private void report(final ClusterJob job, final Turn turn, final List<Measured> blocks, final String leaders) {
         final Client client = turn.client();
-        final Job.Metric metric = job.metric();
-        final String what = job.name() + ": " + job.load() + "; " + turn.title() + " " + metric.title;
+        final Metric metric = job.metric();
+        final String what = job.name() + ": " + job.load() + "; " + turn.title() + " " + metric.title();
         final String note = String.format(
                 Locale.ROOT,
                 "%s: cores of servers %.2f, client %.2f, waiting systems %.2f%s; %s; warm-up %s",
@@ -153,13 +154,11 @@ final class ClusterRun {
         results.add(
                 new ClusterResults.Row(
                         what,
-                        metric.unit,
+                        metric.unit(),
                         job.goal(client.link()),
                         size.jobs().blocks().rounds()),
                 turn.system(),
-                blocks.stream()
-                        .map(block -> metric.value.applyAsDouble(block.sample.block()))
-                        .toList(),
+                blocks.stream().map(block -> metric.of(block.sample.block())).toList(),
                 note);
     }
 

@@ -27,6 +27,6 @@ public record ClusterSize(JobsSize jobs, List<Link> links, List<Duration> syncDe
 
     /** Returns the time for which one system is measured for a row. */
     Duration rowTime() {
-        return Duration.ofNanos(jobs.blocks().blockNs() * jobs.blocks().rounds());
+        return jobs.blocks().rowTime();
     }
 }

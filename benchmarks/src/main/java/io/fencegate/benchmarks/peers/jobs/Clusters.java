@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The running clusters of one start, and their clients. The testbed stops them. One thread. */
 final class Clusters {
@@ -46,13 +45,7 @@ final class Clusters {
     }
 
     /** A load process, and the version that its servers report. */
-    record Client(Cluster cluster, ClusterSize.Link link, MeasuredSystem system, String version) {
-        List<ProcessHandle> processes() {
-            return Stream.concat(
-                            system.servers().stream(), Stream.of(system.load().handle()))
-                    .toList();
-        }
-    }
+    record Client(Cluster cluster, ClusterSize.Link link, MeasuredSystem system, String version) {}
 
     /** A client with a sync delay. */
     record Turn(Client client, Duration delay) {
@@ -173,7 +166,7 @@ final class Clusters {
 
     /** Gives a client and its cluster priority, and sets the delay. */
     void begin(final Turn turn) throws IOException {
-        shares.favour(turn.client.processes());
+        shares.favour(turn.client.system.processes());
         disk.set(turn.delay);
     }
 

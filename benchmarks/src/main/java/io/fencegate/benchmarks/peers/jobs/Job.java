@@ -11,10 +11,9 @@ import static io.fencegate.benchmarks.run.Transport.UDP;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.peers.DurabilityClass;
-import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.peers.Metric;
 import io.fencegate.benchmarks.run.Transport;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
 
 /**
  * A load that is compared with peers, and its rows. Immutable.
@@ -47,6 +46,12 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
                     p99(UDP, 0.7)),
             new Job("starts", JobLoad.WRITE, PAGE_CACHE, Variant.WORST_START, List.of(p50(IPC, 0.04))),
             of("paced", JobLoad.PACED, PAGE_CACHE, new Target(IPC, Metric.P99, atMost(0.5), atMost(0.08))),
+            of(
+                    "slow-synced",
+                    JobLoad.SLOW,
+                    SYNCED,
+                    new Target(IPC, Metric.P50, reported(), reported()),
+                    new Target(UDP, Metric.P50, reported(), reported())),
             new Job("one-core", JobLoad.WRITE, PAGE_CACHE, Variant.ONE_CORE, List.of(p50(IPC, 1))),
             new Job("write-tls", JobLoad.WRITE, PAGE_CACHE, Variant.TLS, List.of(p50(IPC, 1.2))),
             new Job("async-tls", JobLoad.ASYNC, PAGE_CACHE, Variant.TLS, List.of(rate(IPC, 3))),
@@ -65,23 +70,6 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
         THREE_NODES,
         /** Clients use TLS: Fencegate's to a proxy in the server's process. The transport is that of the proxy. */
         TLS
-    }
-
-    /** The figure of a block that a row compares. */
-    enum Metric {
-        P50("p50", Block::p50Us, "us"),
-        P99("p99", Block::p99Us, "us"),
-        RATE("rate", Block::rate, "/s");
-
-        final String title;
-        final ToDoubleFunction<Block> value;
-        final String unit;
-
-        Metric(final String title, final ToDoubleFunction<Block> value, final String unit) {
-            this.title = title;
-            this.value = value;
-            this.unit = unit;
-        }
     }
 
     /** A figure over one transport, with its goals for the default profile and for one that spins. */

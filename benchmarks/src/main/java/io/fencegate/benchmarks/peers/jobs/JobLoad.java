@@ -21,6 +21,7 @@ enum JobLoad {
     THREADS("blocking writes of 16 threads", "open-shared 16 %d", "write", 0, "fence"),
     WRITE("blocking write", "open 1 %d", "write", 0, "fence"),
     PACED("blocking write every 0.5 ms", "open 1 %d", "write", 2000, "fence"),
+    SLOW("blocking write every 5 ms", "open 1 %d", "write", 200, "fence"),
     /** The file is in the parent of the processes' working directories, which is the system's own. */
     CONTENDED("hand-overs of a lock among 8 processes", "open-contender ../holder", "hand-over", 0, "contend");
 

@@ -1,11 +1,12 @@
 package io.fencegate.benchmarks.peers.jobs;
 
+import io.fencegate.benchmarks.driver.Block;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
-import io.fencegate.benchmarks.peers.PeerLine;
-import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.peers.Metric;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.harness.Paired;
 import io.fencegate.harness.Spread;
@@ -25,17 +26,17 @@ record JobRow(Job job, Job.Target target, String profile, List<JobRun.Result> ou
     /** Returns the row, which is judged if it has all rounds of all starts. */
     Measure measure(final int starts, final int rounds) {
         final JobRun.Result first = peer.get(0);
-        final Job.Metric metric = target.metric();
+        final Metric metric = target.metric();
         final Goal goal = profile.equals(Testbed.DEFAULT_PROFILE) ? target.goal() : target.spinningGoal();
         final Measure pooled = Measure.ratio(
                 "",
-                job.title() + "; " + profile + " " + target.transport().name() + " " + metric.title + " against "
+                job.title() + "; " + profile + " " + target.transport().name() + " " + metric.title() + " against "
                         + first.name(),
                 goal,
-                new Paired<>(series(ours).blocks(), series(peer).blocks(), starts * rounds),
-                metric.value,
+                new Paired<>(blocks(ours), blocks(peer), starts * rounds),
+                metric::of,
                 new Measure.Names(ours.get(0).name(), first.name()),
-                metric.unit);
+                metric.unit());
         if (pooled.outcome() == Outcome.PARTIAL) {
             return pooled;
         }
@@ -58,21 +59,24 @@ record JobRow(Job job, Job.Target target, String profile, List<JobRun.Result> ou
     }
 
     private double ratioOf(final int start) {
-        final List<Block> own = series(List.of(ours.get(start))).blocks();
-        return new Paired<>(own, series(List.of(peer.get(start))).blocks(), own.size())
-                .ratio(target.metric().value)
+        final List<Block> own = blocks(List.of(ours.get(start)));
+        return new Paired<>(own, blocks(List.of(peer.get(start))), own.size())
+                .ratio(target.metric()::of)
                 .median();
     }
 
     private static String note(final List<JobRun.Result> starts) {
         final List<String> warmUps =
                 starts.stream().map(start -> start.warmUp().toString()).toList();
-        return series(starts).cpuNote() + "; warm-up " + String.join(", ", warmUps);
+        final String system = (starts.get(0).name() + " " + starts.get(0).version()).strip();
+        return Sample.cpuNote(system, samples(starts)) + "; warm-up " + String.join(", ", warmUps);
     }
 
-    private static PeerLine.Series series(final List<JobRun.Result> starts) {
-        return new PeerLine.Series(
-                (starts.get(0).name() + " " + starts.get(0).version()).strip(),
-                starts.stream().flatMap(start -> start.samples().stream()).toList());
+    private static List<Sample> samples(final List<JobRun.Result> starts) {
+        return starts.stream().flatMap(start -> start.samples().stream()).toList();
+    }
+
+    private static List<Block> blocks(final List<JobRun.Result> starts) {
+        return samples(starts).stream().map(Sample::block).toList();
     }
 }

@@ -1,7 +1,6 @@
 package io.fencegate.benchmarks.peers.jobs;
 
 import io.fencegate.benchmarks.peers.WarmUp;
-import io.fencegate.benchmarks.peers.client.ConnectionPeer;
 import io.fencegate.benchmarks.peers.client.LoadProcess;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
@@ -44,7 +43,7 @@ record JobRun(Run run, JobsSize size, Job job, List<FencegateServer> servers, Li
             final int processes)
             throws IOException {
         final String url = transport == Transport.IPC ? server.localUrl() : server.url(transport);
-        return testbed.startClients(build, server, ConnectionPeer.class, url, processes);
+        return testbed.startClients(build, server, url, processes);
     }
 
     /** Returns one result for each system. It has fewer samples if the run was stopped. */

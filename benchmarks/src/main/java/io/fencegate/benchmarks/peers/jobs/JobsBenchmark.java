@@ -3,7 +3,6 @@ package io.fencegate.benchmarks.peers.jobs;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.PeerSystem;
-import io.fencegate.benchmarks.peers.PeerSystems;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Benchmark;
@@ -12,10 +11,8 @@ import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.testbed.Build;
 import io.fencegate.benchmarks.testbed.Installation;
 import io.fencegate.benchmarks.testbed.Testbed;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /**
  * Compares whole jobs through the thread-safe API with peers. Each job and profile gets new processes: the packaged
@@ -30,7 +27,7 @@ public final class JobsBenchmark implements Benchmark {
     private final List<Build> builds = new ArrayList<>();
 
     public JobsBenchmark(final Installation installation, final JobsSize size) {
-        this(installation, size, PeerSystems.ofJobs(installation.programs(), installation.libraries()));
+        this(installation, size, PeerSystem.all(installation.programs(), installation.libraries()));
     }
 
     JobsBenchmark(final Installation installation, final JobsSize size, final List<PeerSystem> systems) {
@@ -53,7 +50,7 @@ public final class JobsBenchmark implements Benchmark {
         for (final String name : OverheadJobs.NAMES) {
             if (size.jobs().contains(name)) {
                 for (final String profile : size.profiles()) {
-                    rows.addAll(attempt(run, name + "; " + profile, () -> overhead.measure(name, profile)));
+                    rows.addAll(run.attempt(name + "; " + profile, () -> overhead.measure(name, profile)));
                 }
             }
         }
@@ -80,7 +77,7 @@ public final class JobsBenchmark implements Benchmark {
                 continue;
             }
             for (final List<Transport> group : groups) {
-                rows.addAll(attempt(run, what, () -> measure(run, job, profile, group, peers)));
+                rows.addAll(run.attempt(what, () -> measure(run, job, profile, group, peers)));
             }
         }
         return rows;
@@ -90,7 +87,7 @@ public final class JobsBenchmark implements Benchmark {
     private List<PeerSystem> installedPeers(final Job job, final List<Measure> rows) {
         final List<PeerSystem> suitable = systems.stream()
                 .filter(system -> job.load().peers().contains(system.name()))
-                .filter(system -> system.classes().contains(job.durability()))
+                .filter(system -> system.durabilities().contains(job.durability()))
                 .toList();
         final List<PeerSystem> chosen = suitable.stream()
                 .filter(system -> size.blocks().names().contains(system.name()))
@@ -125,19 +122,6 @@ public final class JobsBenchmark implements Benchmark {
             return "this profile needs two cores";
         }
         return Testbed.taskset() == null ? "no taskset found" : null;
-    }
-
-    private static List<Measure> attempt(final Run run, final String what, final Callable<List<Measure>> rows)
-            throws Exception {
-        if (run.isStopped()) {
-            return List.of(Measure.skipped("", what, Goal.reported(), Run.NOT_STARTED));
-        }
-        run.reportProgress(what);
-        try {
-            return rows.call();
-        } catch (final IOException | RuntimeException failure) {
-            return List.of(Measure.failed("", what, Goal.reported(), Run.reasonOf(failure)));
-        }
     }
 
     private List<Measure> measure(
@@ -205,8 +189,7 @@ public final class JobsBenchmark implements Benchmark {
             final Run run, final Job job, final String profile, final TlsSystems tls, final List<PeerSystem> peers)
             throws Exception {
         final FencegateServer server = tls.startServer(profile, job);
-        final List<MeasuredSystem> subjects =
-                new ArrayList<>(List.of(tls.startClient(builds.get(0).name(), server)));
+        final List<MeasuredSystem> subjects = new ArrayList<>(List.of(tls.startClient(builds.get(0), server)));
         for (final PeerSystem peer : peers) {
             subjects.add(tls.startPeer(peer, job));
         }

@@ -46,17 +46,9 @@ public record JobsSize(
                 .toList();
     }
 
-    /** {@return the names of the peers that jobs are compared with} */
-    public static List<String> allPeers() {
-        return Stream.of(JobLoad.values())
-                .flatMap(load -> load.peers().stream())
-                .distinct()
-                .toList();
-    }
-
     /** {@return the profiles that this machine has the cores for} */
     public static List<String> allProfiles() {
-        return PeersSize.PROFILES;
+        return Runtime.getRuntime().availableProcessors() < 2 ? List.of("laptop") : List.of("laptop", "pinned");
     }
 
     int startsOf(final Job job) {

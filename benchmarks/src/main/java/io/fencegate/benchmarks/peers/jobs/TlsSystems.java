@@ -1,12 +1,12 @@
 package io.fencegate.benchmarks.peers.jobs;
 
 import io.fencegate.benchmarks.peers.PeerSystem;
-import io.fencegate.benchmarks.peers.client.ConnectionPeer;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.peers.server.RedisServer;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
+import io.fencegate.benchmarks.testbed.Build;
 import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.harness.SelfSigned;
 import java.io.IOException;
@@ -34,11 +34,11 @@ final class TlsSystems {
                 "proxy.tls.key=" + tls.key());
     }
 
-    MeasuredSystem startClient(final String name, final FencegateServer server) throws IOException {
+    MeasuredSystem startClient(final Build build, final FencegateServer server) throws IOException {
         final String authority = URLEncoder.encode(tls.certificate().toString(), StandardCharsets.UTF_8);
         final String url = "fencegate+tls://127.0.0.1:" + proxyPort + FencegateServer.URL_TIMEOUTS + "&ca="
                 + authority.replace("+", "%20");
-        return testbed.startClients(name, server, ConnectionPeer.class, url, 1);
+        return testbed.startClients(build, server, url, 1);
     }
 
     /** Starts Redis or Valkey, and its client. */

@@ -1,5 +1,9 @@
 package io.fencegate.benchmarks.peers.load;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.BlockingCalls;
+import io.fencegate.benchmarks.driver.LoadDriver;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -8,7 +12,6 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.HdrHistogram.Histogram;
 
 /**
  * One of several processes that acquire and release the same lock. They share a memory-mapped file, in which each holder
@@ -20,12 +23,12 @@ final class Contender implements AutoCloseable {
     private static final int TOKEN_OFFSET = Long.BYTES;
     private static final int LENGTH = 2 * Long.BYTES;
     private static final long NOBODY = 0;
-    private static final int UNCOUNTED_PART = 10;
 
     private final ByteBuffer shared;
     private final PeerClient client;
     private final PeerLock lock;
     private long ownToken = -1;
+    private long handOvers;
 
     /** Takes ownership of the client. The file is created if it is missing. */
     Contender(final PeerClient client, final Path file) throws Exception {
@@ -41,49 +44,37 @@ final class Contender implements AutoCloseable {
         }
     }
 
-    /**
-     * Measures one block, after a tenth of its time without counting. Only hand-overs count: cycles whose previous
-     * holder was another process.
-     */
+    /** Measures one block, whose rate counts only hand-overs: cycles whose previous holder was another process. */
     Block run(final long durationNs) throws Exception {
-        final Histogram histogram = Block.emptyHistogram();
-        final long awakeNs = System.nanoTime() + durationNs / UNCOUNTED_PART;
-        while (System.nanoTime() - awakeNs < 0) {
-            cycle();
-        }
-        final long startNs = System.nanoTime();
-        long nowNs = startNs;
-        do {
-            final long beganNs = nowNs;
-            final boolean isHandOver = cycle();
-            nowNs = System.nanoTime();
-            if (isHandOver) {
-                histogram.recordValue(nowNs - beganNs);
-            }
-        } while (nowNs - startNs < durationNs);
-        return new Block(nowNs - startNs, histogram);
+        final LoadDriver driver = BlockingCalls.driver(this::cycle, 0);
+        driver.runIn(Long.MAX_VALUE, durationNs);
+        handOvers = 0;
+        driver.run(Long.MAX_VALUE, durationNs);
+        final Block cycles = driver.result();
+        return new Block(cycles.elapsedNs(), handOvers, cycles.histogram(), 0);
     }
 
-    private boolean cycle() throws Exception {
+    private void cycle() throws Exception {
         final long token = lock.acquire();
         try {
-            return enter(token);
+            enter(token);
         } finally {
             lock.release();
         }
     }
 
-    private boolean enter(final long token) {
+    private void enter(final long token) {
         final long other = (long) LONGS.compareAndExchange(shared, HOLDER_OFFSET, NOBODY, token);
         if (other != NOBODY) {
-            throw new WrongReplyException("two processes hold the lock: token=" + token + " other=" + other);
+            throw new WrongResponseException("two processes hold the lock: token=" + token + " other=" + other);
         }
         final long before = (long) LONGS.getAndSet(shared, TOKEN_OFFSET, token);
         LONGS.setVolatile(shared, HOLDER_OFFSET, NOBODY);
-        LockLoad.checkRises(token, before);
-        final boolean isHandOver = before != ownToken;
+        LockProof.checkRises(token, before);
+        if (before != ownToken) {
+            handOvers++;
+        }
         ownToken = token;
-        return isHandOver;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.fencegate.benchmarks.peers.load;
 
+import io.fencegate.benchmarks.driver.WrongResponseException;
+
 /** Shows that a peer fences, before any figure is taken: a holder writes, a newer one opens, and the old one is refused. */
 final class FenceProof {
     private static final int LENGTH = 64;
@@ -9,7 +11,7 @@ final class FenceProof {
     /**
      * Shows it on a resource that nobody else uses.
      *
-     * @throws WrongReplyException if the stale write is taken, or a good one is not, or the stale payload is what is read
+     * @throws WrongResponseException if the stale write is taken, or a good one is not, or the stale payload is what is read
      * @throws Exception if the peer does not answer
      */
     static void show(final Peer peer, final String resource) throws Exception {
@@ -34,13 +36,13 @@ final class FenceProof {
 
     static void accepted(final FencedWrites writes, final Payload payload) throws Exception {
         if (!writes.write(payload.next())) {
-            throw new WrongReplyException("the write of the newest holder was refused");
+            throw new WrongResponseException("the write of the newest holder was refused");
         }
     }
 
     static void refused(final FencedWrites stale, final Payload payload, final String when) throws Exception {
         if (stale.write(payload.next())) {
-            throw new WrongReplyException("a write under a stale token was accepted, " + when);
+            throw new WrongResponseException("a write under a stale token was accepted, " + when);
         }
     }
 }

@@ -16,5 +16,5 @@ public interface FencedWrites extends AutoCloseable {
     }
 
     @Override
-    void close();
+    default void close() {}
 }

@@ -1,23 +1,29 @@
 package io.fencegate.benchmarks.peers.load;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.BlockingCalls;
+import io.fencegate.benchmarks.driver.ClientThreads;
+import io.fencegate.benchmarks.driver.Exchange;
+import io.fencegate.benchmarks.driver.LoadDriver;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Threads that each lock, write and unlock a resource of their own, over and over. One thread calls it. */
 final class LockCycles implements AutoCloseable {
     private final List<Cycle> cycles = new ArrayList<>();
-    private final ClosedLoop loop;
+    private final ClientThreads clients;
 
     LockCycles(final Peer peer, final int threads, final int length, final String prefix) throws Exception {
         for (int i = 0; i < threads; i++) {
             cycles.add(new Cycle(peer.connectShared(), prefix + "-" + i, new Payload(i, length)));
         }
-        loop = new ClosedLoop(cycles);
+        clients = new ClientThreads(cycles);
     }
 
     /** Measures one block, and then checks that every write is stored. */
     Block run(final long durationNs) throws Exception {
-        final Block block = loop.run(durationNs);
+        final Block block = clients.block(durationNs, 0);
         for (final Cycle cycle : cycles) {
             cycle.checkStored();
         }
@@ -26,18 +32,14 @@ final class LockCycles implements AutoCloseable {
 
     /** Runs cycles on one resource, without reads, and returns their number. The next block checks their records. */
     long count(final long durationNs) throws Exception {
-        final long endNs = System.nanoTime() + durationNs;
-        long count = 0;
-        do {
-            cycles.get(0).exchange();
-            count++;
-        } while (System.nanoTime() - endNs < 0);
-        return count;
+        final LoadDriver driver = BlockingCalls.driver(cycles.getFirst(), 0);
+        driver.run(Long.MAX_VALUE, durationNs);
+        return driver.result().exchanges();
     }
 
     @Override
     public void close() {
-        loop.close();
+        clients.close();
         for (final Cycle cycle : cycles) {
             cycle.lock.close();
             cycle.client.close();
@@ -45,7 +47,7 @@ final class LockCycles implements AutoCloseable {
     }
 
     /** The cycles on one resource. */
-    static final class Cycle implements ClosedLoop.Exchange {
+    static final class Cycle implements Exchange {
         private final PeerClient client;
         private final String resource;
         private final Payload payload;
@@ -68,7 +70,7 @@ final class LockCycles implements AutoCloseable {
             final long token = lock.acquire();
             final boolean isAccepted = lock.write(payload.next());
             lock.release();
-            LockLoad.checkRises(token, tokenHighest);
+            LockProof.checkRises(token, tokenHighest);
             tokenHighest = token;
             checkAccepted(isAccepted);
         }
@@ -79,7 +81,7 @@ final class LockCycles implements AutoCloseable {
 
         private void checkAccepted(final boolean isAccepted) {
             if (!isAccepted) {
-                throw new WrongReplyException("the write of the lock's holder was refused: resource=" + resource);
+                throw new WrongResponseException("the write of the lock's holder was refused: resource=" + resource);
             }
         }
     }

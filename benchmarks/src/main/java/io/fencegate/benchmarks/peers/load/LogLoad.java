@@ -1,17 +1,16 @@
 package io.fencegate.benchmarks.peers.load;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.BlockingCalls;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
-import org.HdrHistogram.Histogram;
 
 /** Writes, reads and follows one log, which starts empty, with the same code for Fencegate and a peer. One thread. */
 public final class LogLoad implements AutoCloseable {
-    private static final int UNCOUNTED_PART = 10;
     private static final long TIMEOUT_S = 60;
 
     private final PeerLog log;
@@ -46,63 +45,49 @@ public final class LogLoad implements AutoCloseable {
         log.read(check);
         final long elapsedNs = System.nanoTime() - startNs;
         if (check.next() != records) {
-            throw new WrongReplyException("not the whole log: records=" + records + " read=" + check.next());
+            throw new WrongResponseException("not the whole log: records=" + records + " read=" + check.next());
         }
         return elapsedNs;
     }
 
     /**
      * Measures the time from the start of a blocking write to its delivery on a follower's thread. One record is under
-     * way at a time. A tenth of the duration is spent first on writes that are not counted.
+     * way at a time.
      *
      * @param rate writes per second; 0 for back to back
      */
-    public Block follow(final long durationNs, final int rate)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        final long intervalNs = rate == 0 ? 0 : TimeUnit.SECONDS.toNanos(1) / rate;
+    public Block follow(final long durationNs, final int rate) throws Exception {
         final RecordCheck check = new RecordCheck(count, () -> {
             deliveredNs = System.nanoTime();
             delivered.release();
         });
-        final CompletableFuture<Void> follower = CompletableFuture.runAsync(() -> log.follow(check), LogLoad::start);
+        final CompletableFuture<Void> follower = CompletableFuture.runAsync(
+                () -> log.follow(check), Thread.ofPlatform().name("follower").daemon()::start);
         follower.whenComplete((none, failure) -> {
             if (failure != null) {
                 delivered.release();
             }
         });
-        write(follower, durationNs / UNCOUNTED_PART, intervalNs);
-        final Block block = write(follower, durationNs, intervalNs);
+        final Block block =
+                BlockingCalls.timedDriver(() -> write(follower), rate).block(durationNs);
         check.endAt(count + 1);
-        write(follower, 0, 0);
+        write(follower);
         follower.get(TIMEOUT_S, TimeUnit.SECONDS);
         return block;
     }
 
-    private static void start(final Runnable follow) {
-        final Thread thread = new Thread(follow, "follower");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    private Block write(final CompletableFuture<Void> follower, final long durationNs, final long intervalNs)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        final Histogram histogram = Block.emptyHistogram();
-        final long startNs = System.nanoTime();
-        long sentNs = startNs;
-        do {
-            final byte[] payload = RecordCheck.payload(count++);
-            LockSupport.parkNanos(sentNs + intervalNs - System.nanoTime());
-            sentNs = System.nanoTime();
-            log.append(payload);
-            if (!delivered.tryAcquire(TIMEOUT_S, TimeUnit.SECONDS)) {
-                throw new TimeoutException("the follower got no record: offset=" + (count - 1));
-            }
-            if (follower.isCompletedExceptionally()) {
-                follower.get();
-            }
-            histogram.recordValue(deliveredNs - sentNs);
-        } while (System.nanoTime() - startNs < durationNs);
-        return new Block(System.nanoTime() - startNs, histogram);
+    /** Appends a record, and returns the nanoseconds until the follower had it. */
+    private long write(final CompletableFuture<Void> follower) throws Exception {
+        final byte[] payload = RecordCheck.payload(count++);
+        final long sentNs = System.nanoTime();
+        log.append(payload);
+        if (!delivered.tryAcquire(TIMEOUT_S, TimeUnit.SECONDS)) {
+            throw new TimeoutException("the follower got no record: offset=" + (count - 1));
+        }
+        if (follower.isCompletedExceptionally()) {
+            follower.get();
+        }
+        return deliveredNs - sentNs;
     }
 
     @Override

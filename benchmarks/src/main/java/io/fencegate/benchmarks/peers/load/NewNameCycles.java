@@ -1,10 +1,11 @@
 package io.fencegate.benchmarks.peers.load;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.BlockingCalls;
+import io.fencegate.benchmarks.driver.LoadDriver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import org.HdrHistogram.Histogram;
 
 /**
  * Locks, writes and unlocks a new resource at a fixed rate. Every cycle counts, and nothing is read until the end, so
@@ -22,23 +23,18 @@ final class NewNameCycles implements AutoCloseable {
         this.prefix = prefix;
     }
 
-    /** Measures one block, with {@code rate} cycles per second. A cycle is timed from when it starts. */
+    /** Measures one block, with {@code rate} cycles per second. */
     Block run(final long durationNs, final int rate) throws Exception {
-        final long intervalNs = TimeUnit.SECONDS.toNanos(1) / rate;
-        final Histogram histogram = Block.emptyHistogram();
+        final LoadDriver driver = BlockingCalls.timedDriver(this::cycle, rate);
+        driver.run(Math.max(1, durationNs * rate / TimeUnit.SECONDS.toNanos(1)), Long.MAX_VALUE);
+        return driver.result();
+    }
+
+    private long cycle() throws Exception {
+        done.add(new LockCycles.Cycle(client, prefix + "-" + done.size(), new Payload(done.size(), length)));
         final long startNs = System.nanoTime();
-        for (long i = 0; i < Math.max(1, durationNs / intervalNs); i++) {
-            final LockCycles.Cycle cycle =
-                    new LockCycles.Cycle(client, prefix + "-" + done.size(), new Payload(done.size(), length));
-            final long sentNs = System.nanoTime();
-            cycle.exchange();
-            histogram.recordValue(System.nanoTime() - sentNs);
-            done.add(cycle);
-            while (System.nanoTime() - sentNs < intervalNs) {
-                LockSupport.parkNanos(sentNs + intervalNs - System.nanoTime());
-            }
-        }
-        return new Block(System.nanoTime() - startNs, histogram);
+        done.getLast().exchange();
+        return System.nanoTime() - startNs;
     }
 
     /** Checks that each resource has its one record. */

@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.peers.load;
 
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -37,7 +38,7 @@ final class Payload {
         check(client.read(resource));
         final long records = client.records(resource).orElse(number);
         if (records != number) {
-            throw new WrongReplyException("the records are not the acknowledged writes: resource=" + resource
+            throw new WrongResponseException("the records are not the acknowledged writes: resource=" + resource
                     + " writes=" + number + " records=" + records);
         }
     }
@@ -45,7 +46,7 @@ final class Payload {
     /** Checks that what was read is the latest message. */
     void check(final byte[] read) {
         if (!Arrays.equals(bytes, read)) {
-            throw new WrongReplyException("what was read is not what was written last: length=" + bytes.length
+            throw new WrongResponseException("what was read is not what was written last: length=" + bytes.length
                     + " lengthRead=" + (read == null ? -1 : read.length) + " number=" + number + " first="
                     + (read == null || read.length < Long.BYTES
                             ? -1

@@ -24,5 +24,5 @@ public interface Peer extends AutoCloseable {
     }
 
     @Override
-    void close();
+    default void close() {}
 }

@@ -1,5 +1,8 @@
 package io.fencegate.benchmarks.peers.load;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.ClientThreads;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,8 +31,7 @@ import java.util.concurrent.TimeUnit;
  *   <li>{@code fence}: a newer holder opens each resource, the writers must be refused, and are closed
  *   <li>{@code pipeline MILLIS WINDOW}: one block of the only writer, with so many writes pending
  *   <li>{@code fence-pipeline}: as {@code fence}, for a pipelined write of the only writer
- *   <li>{@code contend}: shows that the lock excludes a second client; the first time it is connected
- *   <li>{@code lock MILLIS}: one block of acquire and release, one client
+ *   <li>{@code contend}: shows that the lock excludes a second client
  *   <li>{@code open-cycles THREADS LENGTH}: connects threads as {@code open-shared} does, each with a lock of its own
  *   <li>{@code cycle MILLIS}: one block in which those threads lock, write and unlock
  *   <li>{@code count-cycles MILLIS}: nothing but cycles on the first of those locks; responds with their number
@@ -52,8 +54,7 @@ import java.util.concurrent.TimeUnit;
 public final class PeerLoad {
     private final Peer peer;
     private final List<Writer> writers = new ArrayList<>();
-    private ClosedLoop loop;
-    private LockedPair locks;
+    private ClientThreads writerThreads;
     private LockCycles cycles;
     private NewNameCycles newNames;
     private SingleCalls singleCalls;
@@ -90,7 +91,7 @@ public final class PeerLoad {
     private String answer(final String line) {
         try {
             return ("ok " + reply(line.split(" "))).strip();
-        } catch (final WrongReplyException wrong) {
+        } catch (final WrongResponseException wrong) {
             return "wrong " + oneLine(wrong.getMessage());
         } catch (final Exception ex) {
             return "failed " + oneLine(ex.toString());
@@ -103,12 +104,12 @@ public final class PeerLoad {
             case "write" ->
                 write(millis(words[1]), words.length > 2 ? Integer.parseInt(words[2]) : 0)
                         .toWords();
-            case "write-only" -> loop.run(millis(words[1])).toWords();
+            case "write-only" -> writerThreads.block(millis(words[1]), 0).toWords();
             case "pipeline" ->
                 onlyWriter()
                         .pipeline(millis(words[1]), Integer.parseInt(words[2]))
                         .toWords();
-            case "lock" -> lock(millis(words[1])).toWords();
+
             case "cycle" -> cycles.run(millis(words[1])).toWords();
             case "count-cycles" -> Long.toString(cycles.count(millis(words[1])));
             case "new-names" ->
@@ -176,10 +177,10 @@ public final class PeerLoad {
 
     private void disconnect() throws Exception {
         closeWriters();
-        for (final AutoCloseable load : Arrays.asList(locks, cycles, newNames, singleCalls, contender, log)) {
+        for (final AutoCloseable load : Arrays.asList(cycles, newNames, singleCalls, contender, log)) {
             close(load);
         }
-        locks = null;
+
         cycles = null;
         newNames = null;
         singleCalls = null;
@@ -188,10 +189,7 @@ public final class PeerLoad {
     }
 
     private void contend() throws Exception {
-        if (locks == null) {
-            locks = LockedPair.connect(peer, newName("lock"));
-        }
-        locks.load.contend();
+        LockProof.show(peer, newName("lock"));
     }
 
     /** Returns a name that no other load of the same server uses. */
@@ -205,7 +203,7 @@ public final class PeerLoad {
         for (int i = 0; i < count; i++) {
             writers.add(new Writer(clients.call(), i, length, run));
         }
-        loop = new ClosedLoop(writers);
+        writerThreads = new ClientThreads(writers);
     }
 
     private void fence() throws Exception {
@@ -229,10 +227,10 @@ public final class PeerLoad {
     }
 
     private Block write(final long durationNs, final int rate) throws Exception {
-        if (loop == null) {
+        if (writerThreads == null) {
             throw new IOException("no writers are open");
         }
-        final Block block = loop.run(durationNs, rate);
+        final Block block = writerThreads.block(durationNs, rate);
         checkWrites();
         return block;
     }
@@ -250,13 +248,6 @@ public final class PeerLoad {
         return writers.get(0);
     }
 
-    private Block lock(final long durationNs) throws Exception {
-        if (locks == null) {
-            throw new IOException("nobody has contended for the lock");
-        }
-        return locks.load.run(durationNs);
-    }
-
     private static void close(final AutoCloseable load) throws Exception {
         if (load != null) {
             load.close();
@@ -264,9 +255,9 @@ public final class PeerLoad {
     }
 
     private void closeWriters() {
-        if (loop != null) {
-            loop.close();
-            loop = null;
+        if (writerThreads != null) {
+            writerThreads.close();
+            writerThreads = null;
         }
         for (final Writer writer : writers) {
             writer.close();
@@ -280,36 +271,5 @@ public final class PeerLoad {
 
     private static String oneLine(final String text) {
         return text == null ? "" : text.replaceAll("\\s+", " ");
-    }
-
-    /** Two clients of one lock. */
-    private record LockedPair(PeerClient one, PeerClient other, PeerLock first, PeerLock second, LockLoad load)
-            implements AutoCloseable {
-        static LockedPair connect(final Peer peer, final String name) throws Exception {
-            final PeerClient one = peer.connect();
-            try {
-                final PeerClient other = peer.connect();
-                try {
-                    final PeerLock first = one.lock(name);
-                    final PeerLock second = other.lock(name);
-                    return new LockedPair(one, other, first, second, new LockLoad(first, second));
-                } catch (final Exception ex) {
-                    other.close();
-                    throw ex;
-                }
-            } catch (final Exception ex) {
-                one.close();
-                throw ex;
-            }
-        }
-
-        @Override
-        public void close() {
-            load.close();
-            first.close();
-            second.close();
-            one.close();
-            other.close();
-        }
     }
 }

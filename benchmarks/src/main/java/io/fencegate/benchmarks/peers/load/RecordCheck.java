@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.peers.load;
 
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -42,7 +43,7 @@ public final class RecordCheck {
     /** Checks the next record by its length and its two numbers. */
     public void onRecord(final int length, final long head, final long tail) {
         if (length != LENGTH || head != next || tail != next) {
-            throw new WrongReplyException(
+            throw new WrongResponseException(
                     "not the next record: expected=" + next + " head=" + head + " tail=" + tail + " length=" + length);
         }
         next++;

@@ -1,12 +1,14 @@
 package io.fencegate.benchmarks.peers.load;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.BlockingCalls;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Locks, writes and unlocks many resources in turn, back to back, with one call each. One thread calls it. */
 final class SingleCalls implements AutoCloseable {
     private final List<LockCycles.Cycle> resources = new ArrayList<>();
-    private final ClosedLoop loop = new ClosedLoop(List.of(this::callNext));
+
     private final PeerClient client;
     private long calls;
 
@@ -19,7 +21,7 @@ final class SingleCalls implements AutoCloseable {
 
     /** Measures one block. */
     Block run(final long durationNs) throws Exception {
-        return loop.run(durationNs);
+        return BlockingCalls.driver(this::callNext, 0).block(durationNs);
     }
 
     /** Checks that each resource has one record for each of its calls. */
@@ -35,7 +37,7 @@ final class SingleCalls implements AutoCloseable {
 
     @Override
     public void close() {
-        loop.close();
+
         client.close();
     }
 }

@@ -1,7 +1,11 @@
 package io.fencegate.benchmarks.peers.load;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.Exchange;
+import io.fencegate.benchmarks.driver.WrongResponseException;
+
 /** One writer: a connection, a resource of its own, and a token under which all its writes must be accepted. One thread at a time. */
-final class Writer implements ClosedLoop.Exchange, AutoCloseable {
+final class Writer implements Exchange, AutoCloseable {
     private static final long TOKEN = 1_000;
 
     private final PeerClient client;
@@ -20,13 +24,13 @@ final class Writer implements ClosedLoop.Exchange, AutoCloseable {
     @Override
     public void exchange() throws Exception {
         if (!writes.write(payload.next())) {
-            throw new WrongReplyException("the write of the only holder was refused: resource=" + resource);
+            throw new WrongResponseException("the write of the only holder was refused: resource=" + resource);
         }
     }
 
     /** Measures one pipelined block. A blocking write follows, because not every peer applies pending writes in order. */
     Block pipeline(final long durationNs, final int window) throws Exception {
-        final Block block = new PipelinedLoop(writes.pipeline(), payload, window).run(durationNs);
+        final Block block = new PipelinedWrites(writes.pipeline(), payload).block(durationNs, window);
         exchange();
         check();
         return block;
@@ -40,7 +44,7 @@ final class Writer implements ClosedLoop.Exchange, AutoCloseable {
             final Pipeline pipeline = writes.pipeline();
             pipeline.send(payload.next());
             if (pipeline.receive()) {
-                throw new WrongReplyException("a pipelined write under a stale token was accepted");
+                throw new WrongResponseException("a pipelined write under a stale token was accepted");
             }
         }
     }

@@ -1,6 +1,5 @@
 /**
- * The load on a peer, in a process of its own beside the peer's client library: the writers, the proof that they are
- * fenced, and the words that it speaks with the rig. Names nothing but the JDK and HdrHistogram, because these sources
- * are compiled once more with each peer's adapter.
+ * The loads of whole jobs, their checks, and the commands of the process that runs them beside a client library. It uses
+ * only the load driver, the JDK and HdrHistogram, because these sources are compiled once more with each peer's adapter.
  */
 package io.fencegate.benchmarks.peers.load;

@@ -5,7 +5,6 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.security.AuthenticatorSupplier;
 import io.aeron.security.DefaultAuthenticatorSupplier;
 import io.fencegate.benchmarks.peers.load.ServerLife;
-import io.fencegate.benchmarks.sequencer.EchoService;
 import io.fencegate.cluster.ClusterNode;
 import io.fencegate.cluster.HostedService;
 import io.fencegate.cluster.maintenance.NodeState;

@@ -43,7 +43,7 @@ public final class EchoServer {
         final List<String> command = Programs.ownJava(EchoServer.class, aeronDirectory);
         command.addAll(1, pinned.jvmArguments());
         command.addAll(1, Programs.aeronFlags(pinned));
-        return ServerProcess.start(command, directory, 0, "TERM", ServerProcess::hasPrintedReady);
+        return ServerProcess.start(command, directory, 0, ServerProcess::hasPrintedReady);
     }
 
     /** Connects to the server's media driver. A poll throws what its handler throws. */

@@ -29,7 +29,7 @@ public final class EtcdServer implements PeerServer, PeerCluster {
         }
         final int port = ServerProcess.freePort();
         final List<String> command = command(0, directory, url(port), List.of(ServerProcess.freePort()));
-        return ServerProcess.start(command, directory, port, "TERM");
+        return ServerProcess.start(command, directory, port);
     }
 
     @Override

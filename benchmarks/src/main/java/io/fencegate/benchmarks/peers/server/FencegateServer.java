@@ -65,7 +65,7 @@ public final class FencegateServer implements AutoCloseable {
         }
         endpointsFile = DataDirectory.endpointsFile(directory);
         spins = "spin".equals(Profile.named(profile).values().get(Settings.THREADS_IDLE.name()));
-        process = ServerProcess.start(command, directory, 0, "TERM", started -> Files.exists(endpointsFile));
+        process = ServerProcess.start(command, directory, 0, started -> Files.exists(endpointsFile));
     }
 
     private static boolean has(final String[] settings, final Setting<?> wanted) {
@@ -79,12 +79,7 @@ public final class FencegateServer implements AutoCloseable {
         final List<String> command = new ArrayList<>(List.of("env", "FENCEGATE_JVM_ARGS=" + jvmFlags));
         command.addAll(launcher);
         command.addAll(List.of("proxy", "--dir=" + directory(), "--set=proxy.listen=127.0.0.1:" + port));
-        return ServerProcess.start(command, directory, port, "TERM", ServerProcess::hasPrintedReady);
-    }
-
-    /** Returns the file in which the server has published its addresses. */
-    public Path endpointsFile() {
-        return endpointsFile;
+        return ServerProcess.start(command, directory, port, ServerProcess::hasPrintedReady);
     }
 
     /** Returns the gateway's channel for a client with its own media driver. */
@@ -128,16 +123,6 @@ public final class FencegateServer implements AutoCloseable {
 
     public ProcessHandle handle() {
         return process.handle();
-    }
-
-    /**
-     * Suspends or resumes a spinning server, which would take a core from the system that is measured. A suspension
-     * must stay below the 10 s after which Aeron gives up a client.
-     */
-    public void setRunning(final boolean isRunning) throws IOException, InterruptedException {
-        if (spins) {
-            process.signal(isRunning ? "CONT" : "STOP");
-        }
     }
 
     /** Runs a task of a few seconds at most while the server is suspended, and returns its result. */

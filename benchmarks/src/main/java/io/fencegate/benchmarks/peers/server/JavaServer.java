@@ -36,7 +36,6 @@ public final class JavaServer implements PeerServer {
                         directory.toString(),
                         isSynced ? "synced" : "unsynced"),
                 directory,
-                port,
-                "TERM");
+                port);
     }
 }

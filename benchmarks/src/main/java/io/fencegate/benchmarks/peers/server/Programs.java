@@ -3,12 +3,11 @@ package io.fencegate.benchmarks.peers.server;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.tuning.Profile;
 import java.io.File;
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Finds programs, and builds the commands that start JVMs. Immutable.
@@ -26,22 +25,11 @@ public record Programs(List<Path> directories) {
         directories = List.copyOf(directories);
     }
 
-    /** Searches the PATH, {@code /usr/sbin}, and Debian's directories of PostgreSQL. */
+    /** Searches the PATH. */
     public static Programs ofMachine() {
-        final List<Path> found = new ArrayList<>();
-        for (final String name : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)) {
-            found.add(Path.of(name));
-        }
-        found.add(Path.of("/usr/sbin"));
-        final Path versions = Path.of("/usr/lib/postgresql");
-        if (Files.isDirectory(versions)) {
-            try (DirectoryStream<Path> all = Files.newDirectoryStream(versions)) {
-                all.forEach(version -> found.add(version.resolve("bin")));
-            } catch (final IOException unreadable) {
-                // As good as not there.
-            }
-        }
-        return new Programs(found);
+        return new Programs(Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .map(Path::of)
+                .toList());
     }
 
     /** Returns the directory to which a checkout's install script adds programs, and then those of this machine. */

@@ -59,6 +59,6 @@ public final class RedisServer implements PeerServer {
             command.addAll(List.of("--tls-cert-file", tls.certificate().toString()));
             command.addAll(List.of("--tls-key-file", tls.key().toString()));
         }
-        return ServerProcess.start(command, directory, port, "TERM");
+        return ServerProcess.start(command, directory, port);
     }
 }

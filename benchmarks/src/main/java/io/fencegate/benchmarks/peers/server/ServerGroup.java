@@ -53,7 +53,7 @@ public final class ServerGroup implements AutoCloseable {
                         .toAbsolutePath();
                 group.commands.add(command.of(member, directory, ports));
                 group.processes.add(ServerProcess.start(
-                        group.commands.get(member), directory, group.ports.get(member), "TERM", started -> true));
+                        group.commands.get(member), directory, group.ports.get(member), started -> true));
             }
             for (final ServerProcess process : group.processes) {
                 process.await(isReady);

@@ -29,14 +29,14 @@ public final class ServerProcess implements AutoCloseable {
     private final Process process;
     private final Path log;
     private final int port;
-    private final String stopSignal;
+
     private final ShutdownHook hook;
 
-    private ServerProcess(final Process process, final Path log, final int port, final String stopSignal) {
+    private ServerProcess(final Process process, final Path log, final int port) {
         this.process = process;
         this.log = log;
         this.port = port;
-        this.stopSignal = stopSignal;
+
         hook = new ShutdownHook(this::end);
     }
 
@@ -45,22 +45,15 @@ public final class ServerProcess implements AutoCloseable {
      *
      * @param command a program that stays in the foreground, and its arguments
      * @param directory its working directory, where {@code server.log} has its output
-     * @param stopSignal ends it without waiting for clients: {@code TERM} or {@code INT}
      * @throws IOException if it exits or is not ready in time; the message has its last line of output
      */
-    static ServerProcess start(
-            final List<String> command, final Path directory, final int port, final String stopSignal)
-            throws IOException {
-        return start(command, directory, port, stopSignal, ServerProcess::takesConnections);
+    static ServerProcess start(final List<String> command, final Path directory, final int port) throws IOException {
+        return start(command, directory, port, ServerProcess::takesConnections);
     }
 
     /** Starts a server, and waits until it passes a test. */
     static ServerProcess start(
-            final List<String> command,
-            final Path directory,
-            final int port,
-            final String stopSignal,
-            final Predicate<ServerProcess> isReady)
+            final List<String> command, final Path directory, final int port, final Predicate<ServerProcess> isReady)
             throws IOException {
         final Path log = directory.resolve("server.log");
         final Process process = new ProcessBuilder(Programs.apart(command))
@@ -68,7 +61,7 @@ public final class ServerProcess implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        final ServerProcess server = new ServerProcess(process, log, port, stopSignal);
+        final ServerProcess server = new ServerProcess(process, log, port);
         try {
             server.await(isReady);
         } catch (final IOException | RuntimeException ex) {
@@ -115,7 +108,7 @@ public final class ServerProcess implements AutoCloseable {
         close();
         process.onExit().join();
         Files.move(log, log.resolveSibling("server-" + process.pid() + ".log"));
-        return start(command, log.getParent(), port, stopSignal, started -> true);
+        return start(command, log.getParent(), port, started -> true);
     }
 
     /** Runs a task while the server is suspended, and returns its result. */
@@ -194,7 +187,7 @@ public final class ServerProcess implements AutoCloseable {
         }
         try {
             signal("CONT");
-            signal(stopSignal);
+            signal("TERM");
             if (process.waitFor(STOP_DEADLINE_S, TimeUnit.SECONDS)) {
                 return;
             }

@@ -18,22 +18,24 @@ import java.util.stream.Stream;
 public record ThreadUsage(long cpuNs, long compilerNs, long wakeUps, long preemptions) {
     private static final ThreadUsage NONE = new ThreadUsage(0, 0, 0, 0);
 
-    /** Measures the threads of some processes from its creation on. It misses those that end meanwhile. */
+    /** Measures the threads of some processes in intervals. It misses those that end within one, and reports nothing outside Linux. */
     public static final class Meter {
         private final List<ProcessHandle> processes;
-        private final Map<Path, ThreadUsage> before;
+        private Map<Path, ThreadUsage> before;
 
         public Meter(final List<ProcessHandle> processes) throws IOException {
             this.processes = processes;
             before = ofThreads(processes);
         }
 
+        /** Returns what was used since the last call, or since its creation. */
         public ThreadUsage read() throws IOException {
+            final Map<Path, ThreadUsage> now = ofThreads(processes);
             ThreadUsage sum = NONE;
-            for (final Map.Entry<Path, ThreadUsage> thread :
-                    ofThreads(processes).entrySet()) {
+            for (final Map.Entry<Path, ThreadUsage> thread : now.entrySet()) {
                 sum = sum.plusChange(before.getOrDefault(thread.getKey(), NONE), thread.getValue());
             }
+            before = now;
             return sum;
         }
     }
@@ -57,6 +59,9 @@ public record ThreadUsage(long cpuNs, long compilerNs, long wakeUps, long preemp
 
     private static Map<Path, ThreadUsage> ofThreads(final List<ProcessHandle> processes) throws IOException {
         final Map<Path, ThreadUsage> usage = new HashMap<>();
+        if (!Files.isDirectory(Path.of("/proc"))) {
+            return usage;
+        }
         for (final ProcessHandle process : processes) {
             try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid(), "task"))) {
                 threads.forEach(thread -> ofThread(thread).ifPresent(used -> usage.put(thread, used)));

@@ -1,10 +1,9 @@
 package io.fencegate.benchmarks.latency.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.benchmarks.latency.loop.ClosedLoop;
-import io.fencegate.benchmarks.latency.loop.LoopResult;
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.Pace;
 import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.SystemConfig;
@@ -37,20 +36,23 @@ class EchoBaselineTest {
 
     @ParameterizedTest
     @EnumSource(Transport.class)
-    void everyMessageIsAnsweredAndAppended(final Transport transport) {
-        final ClosedLoop loop = new ClosedLoop(Idling.YIELD.strategy(), () -> false);
+    void everyMessageIsAnsweredAndAppended(final Transport transport) throws Exception {
         try (InProcessDriver driver = InProcessDriver.launch(transport)) {
             final SystemConfig config = SystemConfig.of(driver, directory, LENGTH, Idling.YIELD);
             try (EchoBaseline baseline = new EchoBaseline(config);
                     InProcessGateway gateway = InProcessGateway.withOwnSessions(config)) {
                 driver.take();
                 for (int block = 0; block < 2; block++) {
-                    assertCounted(loop.block(baseline, MESSAGES, Long.MAX_VALUE));
-                    assertCounted(loop.block(gateway, MESSAGES, Long.MAX_VALUE));
+                    assertCounted(Idling.YIELD
+                            .driver(baseline, Pace.BACK_TO_BACK, () -> false)
+                            .block(MESSAGES, Long.MAX_VALUE));
+                    assertCounted(Idling.YIELD
+                            .driver(gateway, Pace.BACK_TO_BACK, () -> false)
+                            .block(MESSAGES, Long.MAX_VALUE));
                 }
             }
         }
-        final int all = 2 * (MESSAGES + ClosedLoop.AWAKENING);
+        final int all = 2 * (MESSAGES + MESSAGES / 10);
         assertEquals(all, recordsOfBaseline());
         assertEquals(all, recordsOfGateway());
     }
@@ -86,9 +88,9 @@ class EchoBaselineTest {
         return sent;
     }
 
-    private static void assertCounted(final LoopResult result) {
-        assertTrue(result.isComplete());
-        assertEquals(MESSAGES, result.sent());
+    private static void assertCounted(final Block result) {
+
+        assertEquals(MESSAGES, result.exchanges());
         assertEquals(MESSAGES, result.histogram().getTotalCount());
     }
 

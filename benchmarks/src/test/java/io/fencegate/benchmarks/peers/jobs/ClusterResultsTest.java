@@ -3,11 +3,11 @@ package io.fencegate.benchmarks.peers.jobs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
-import io.fencegate.benchmarks.peers.load.Block;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

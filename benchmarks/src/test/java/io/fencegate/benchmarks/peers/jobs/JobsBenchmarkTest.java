@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.Fencegate;
+import io.fencegate.benchmarks.driver.Block;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.peers.DurabilityClass;
@@ -14,7 +15,6 @@ import io.fencegate.benchmarks.peers.WarmUp;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import io.fencegate.benchmarks.peers.fake.FakePeer;
 import io.fencegate.benchmarks.peers.fake.FakeServer;
-import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.server.JavaServer;
 import io.fencegate.benchmarks.peers.server.Libraries;
 import io.fencegate.benchmarks.peers.server.Programs;
@@ -29,7 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -111,10 +111,7 @@ class JobsBenchmarkTest {
                 "Fake",
                 FakePeer.Good.class.getName(),
                 new JavaServer(own, "redis", FakeServer.class.getName()),
-                Map.of(DurabilityClass.PAGE_CACHE, "a write"),
-                "all",
-                "a lock",
-                true);
+                Set.of(DurabilityClass.PAGE_CACHE));
         final List<Measure> rows = rows(new JobsBenchmark(
                 new Installation(Programs.ownJava(Fencegate.class), Programs.ofMachine(), own),
                 size(List.of("redis"), "cycle", "async", "threads", "connect", "cli", "idle"),
@@ -155,7 +152,7 @@ class JobsBenchmarkTest {
     }
 
     private static JobsSize size(final List<String> peers, final List<Build> others, final String... jobs) {
-        final PeersSize blocks = new PeersSize(peers, List.of(), List.of(), List.of(), 64, 0, 1, 20_000_000, false);
+        final PeersSize blocks = new PeersSize(peers, 64, 1, 20_000_000);
         return new JobsSize(
                 List.of(jobs),
                 List.of("laptop"),

@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -93,9 +96,9 @@ class JobLoadsTest {
     void onlyACycleAfterAnotherHolderIsAHandOver() throws Exception {
         try (Contender first = contender();
                 Contender second = contender()) {
-            assertEquals(1, first.run(0).exchanges());
             assertEquals(0, first.run(0).exchanges());
-            assertEquals(1, second.run(0).exchanges());
+            // The second contender has the lock once before each of the first one's grants.
+            store.beforeAcquire = () -> second.run(0);
             assertEquals(1, first.run(0).exchanges());
         }
     }
@@ -134,7 +137,7 @@ class JobLoadsTest {
     }
 
     private static void assertWrong(final String start, final Executable load) {
-        final String message = assertThrows(WrongReplyException.class, load).getMessage();
+        final String message = assertThrows(WrongResponseException.class, load).getMessage();
         assertTrue(message.startsWith(start), message);
     }
 
@@ -146,6 +149,7 @@ class JobLoadsTest {
         private long records;
         private long releases;
         private byte[] last;
+        private Callable<?> beforeAcquire;
 
         @Override
         public String version() {
@@ -178,13 +182,19 @@ class JobLoadsTest {
         }
 
         @Override
-        public long acquire() {
+        public long acquire() throws Exception {
+            final Callable<?> other = beforeAcquire;
+            if (other != null) {
+                beforeAcquire = null;
+                other.call();
+                beforeAcquire = other;
+            }
             token += tokenStep;
             return token;
         }
 
         @Override
-        public OptionalLong tryAcquire() {
+        public OptionalLong tryAcquire() throws Exception {
             return OptionalLong.of(acquire());
         }
 

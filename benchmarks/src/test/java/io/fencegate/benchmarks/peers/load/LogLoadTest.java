@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.fencegate.benchmarks.driver.WrongResponseException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -22,11 +23,11 @@ class LogLoadTest implements PeerLog {
         load.fill(5);
         assertEquals(1, load.follow(0, 0).exchanges());
         load.read(8);
-        assertThrows(WrongReplyException.class, () -> load.read(9));
+        assertThrows(WrongResponseException.class, () -> load.read(9));
 
         isRepeating = true;
         final ExecutionException failure = assertThrows(ExecutionException.class, () -> load.follow(0, 0));
-        assertInstanceOf(WrongReplyException.class, failure.getCause());
+        assertInstanceOf(WrongResponseException.class, failure.getCause());
     }
 
     @Override

@@ -1,9 +1,10 @@
 package io.fencegate.benchmarks.peers.fleet.client;
 
+import io.fencegate.benchmarks.driver.BlockingCalls;
+import io.fencegate.benchmarks.driver.LoadDriver;
 import io.fencegate.benchmarks.peers.load.ClientErrors;
 import io.fencegate.benchmarks.peers.load.FleetClient;
 import io.fencegate.benchmarks.peers.load.FleetLoad;
-import io.fencegate.benchmarks.run.Run;
 import io.fencegate.client.connection.Candidate;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
@@ -14,7 +15,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
 
 /** Java clients that are candidates in one election. Thread-safe. */
 public final class Candidates implements FleetClient.Factory {
@@ -26,6 +26,7 @@ public final class Candidates implements FleetClient.Factory {
     private final BlockingQueue<Term> terms = new LinkedBlockingQueue<>();
     private final Map<String, Candidate> candidates = new ConcurrentHashMap<>();
     private final String url;
+    private Term current;
 
     /** One candidate's leadership. */
     private record Term(String leader, HeldLock held, long startNs) {}
@@ -68,23 +69,24 @@ public final class Candidates implements FleetClient.Factory {
 
     /** Hands over for that many seconds. Returns the median nanoseconds from a resignation to the successor's callback. */
     @Override
-    public long run(final String command, final int seconds) throws InterruptedException {
-        final Histogram times = Run.histogram();
-        Term term = nextTerm();
-        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (System.nanoTime() - endNs < 0) {
-            Thread.sleep(PAUSE_MS);
-            final long token = term.held().token();
-            final long resignedNs = System.nanoTime();
-            candidates.get(term.leader()).resign();
-            term = nextTerm();
-            if (term.held().token() <= token) {
-                throw new IllegalStateException("a successor's token is not higher: token=" + token);
-            }
-            times.recordValue(term.startNs() - resignedNs);
+    public long run(final String command, final int seconds) throws Exception {
+        current = nextTerm();
+        final LoadDriver driver = BlockingCalls.timedDriver(this::handOver, 0);
+        driver.run(Long.MAX_VALUE, TimeUnit.SECONDS.toNanos(seconds));
+        terms.add(current);
+        return (long) driver.result().nanosAt(50);
+    }
+
+    private long handOver() throws InterruptedException {
+        Thread.sleep(PAUSE_MS);
+        final long token = current.held().token();
+        final long resignedNs = System.nanoTime();
+        candidates.get(current.leader()).resign();
+        current = nextTerm();
+        if (current.held().token() <= token) {
+            throw new IllegalStateException("a successor's token is not higher: token=" + token);
         }
-        terms.add(term);
-        return times.getValueAtPercentile(50);
+        return current.startNs() - resignedNs;
     }
 
     /** Skips the terms of candidates that have been closed. */

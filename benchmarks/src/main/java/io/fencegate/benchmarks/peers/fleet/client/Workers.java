@@ -1,9 +1,10 @@
 package io.fencegate.benchmarks.peers.fleet.client;
 
+import io.fencegate.benchmarks.driver.BlockingCalls;
+import io.fencegate.benchmarks.driver.LoadDriver;
 import io.fencegate.benchmarks.peers.load.ClientErrors;
 import io.fencegate.benchmarks.peers.load.FleetClient;
 import io.fencegate.benchmarks.peers.load.FleetLoad;
-import io.fencegate.benchmarks.run.Run;
 import io.fencegate.client.connection.ConnectionState;
 import io.fencegate.client.connection.FencedSemaphore;
 import io.fencegate.client.connection.FencegateConnection;
@@ -19,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.HdrHistogram.Histogram;
 
 /**
  * Java clients that share a semaphore of 100 permits, and a few more that share a plain lock. Each asks again as soon as
@@ -69,27 +69,28 @@ public final class Workers implements FleetClient.Factory {
      * nanoseconds from a release until a successor's acquire returns.
      */
     @Override
-    public long run(final String command, final int millis) throws InterruptedException {
+    public long run(final String command, final int millis) throws Exception {
         final boolean isPlain = command.equals("plain");
         final BlockingQueue<Turn> turns = isPlain ? plainTurns : slotTurns;
         final Queue<Turn> holders = isPlain ? plainHolders : slotHolders;
         while (holders.size() < (isPlain ? 1 : PERMITS)) {
             holders.add(next(turns));
         }
-        final Histogram times = Run.histogram();
-        final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        while (System.nanoTime() - endNs < 0) {
-            final Turn oldest = holders.remove();
-            final long releasedNs = System.nanoTime();
-            oldest.end().complete(null);
-            final Turn successor = next(turns);
-            if (!successor.held().name().equals(oldest.held().name())) {
-                throw new IllegalStateException("a lock that was not released has a new holder: " + successor.held());
-            }
-            holders.add(successor);
-            times.recordValue(successor.startNs() - releasedNs);
+        final LoadDriver driver = BlockingCalls.timedDriver(() -> handOver(holders, turns), 0);
+        driver.run(Long.MAX_VALUE, TimeUnit.MILLISECONDS.toNanos(millis));
+        return (long) driver.result().nanosAt(50);
+    }
+
+    private long handOver(final Queue<Turn> holders, final BlockingQueue<Turn> turns) throws InterruptedException {
+        final Turn oldest = holders.remove();
+        final long releasedNs = System.nanoTime();
+        oldest.end().complete(null);
+        final Turn successor = next(turns);
+        if (!successor.held().name().equals(oldest.held().name())) {
+            throw new IllegalStateException("a lock that was not released has a new holder: " + successor.held());
         }
-        return times.getValueAtPercentile(50);
+        holders.add(successor);
+        return successor.startNs() - releasedNs;
     }
 
     private Turn next(final BlockingQueue<Turn> turns) throws InterruptedException {

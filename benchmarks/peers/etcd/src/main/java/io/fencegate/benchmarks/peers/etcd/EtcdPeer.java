@@ -191,10 +191,5 @@ public final class EtcdPeer implements Peer {
                     .commit()
                     .thenApply(TxnResponse::isSucceeded);
         }
-
-        @Override
-        public void close() {
-            // Nothing is held but the connection.
-        }
     }
 }

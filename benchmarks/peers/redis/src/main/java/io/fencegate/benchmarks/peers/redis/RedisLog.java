@@ -1,8 +1,9 @@
 package io.fencegate.benchmarks.peers.redis;
 
+import static io.fencegate.benchmarks.peers.redis.RedisPeer.bytes;
+
 import io.fencegate.benchmarks.peers.load.PeerLog;
 import io.fencegate.benchmarks.peers.load.RecordCheck;
-import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
 import redis.clients.jedis.Jedis;
@@ -83,10 +84,6 @@ final class RedisLog implements PeerLog {
 
     private static byte[] id(final long sequence) {
         return bytes("0-" + sequence);
-    }
-
-    private static byte[] bytes(final String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     @Override

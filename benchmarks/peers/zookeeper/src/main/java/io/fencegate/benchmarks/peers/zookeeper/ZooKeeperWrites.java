@@ -71,9 +71,4 @@ final class ZooKeeperWrites implements FencedWrites {
             accepted.completeExceptionally(KeeperException.create(code));
         }
     }
-
-    @Override
-    public void close() {
-        // Nothing is held but the connection.
-    }
 }
