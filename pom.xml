@@ -143,10 +143,6 @@
         <!-- Dropwizard's metrics and snappy: ZooKeeper's server does not start without them. -->
         <metrics.version>4.2.40</metrics.version>
         <snappy.version>1.1.10.13</snappy.version>
-        <!-- Hazelcast: no newer, later versions want a licence for the CP subsystem and its locks. -->
-        <hazelcast.version>5.4.0</hazelcast.version>
-        <!-- BookKeeper: bookie and client. -->
-        <bookkeeper.version>4.18.2</bookkeeper.version>
 
         <checkstyle.version>14.6.0</checkstyle.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
