@@ -723,7 +723,7 @@
                                 <configuration>
                                     <compilerArgs combine.children="append">
                                         <arg>-Xdoclint:all/protected</arg>
-                                        <arg>-Xdoclint/package:io.fencegate.client,io.fencegate.client.connection,io.fencegate.client.error,io.fencegate.client.external,io.fencegate.client.file,io.fencegate.client.lease,io.fencegate.client.log,io.fencegate.client.login,io.fencegate.client.replay,io.fencegate.core.grant,io.fencegate.journal,io.fencegate.sequencer,io.fencegate.storage,io.fencegate.testkit,io.fencegate.zookeeper,io.fencegate.etcd,io.fencegate.micrometer,io.fencegate.shedlock,io.fencegate.jdbc,io.fencegate.spring,io.fencegate.spring.test</arg>
+                                        <arg>-Xdoclint/package:io.fencegate.client,io.fencegate.client.connection,io.fencegate.client.error,io.fencegate.client.external,io.fencegate.client.file,io.fencegate.client.lease,io.fencegate.client.log,io.fencegate.client.login,io.fencegate.client.replay,io.fencegate.core.grant,io.fencegate.testkit,io.fencegate.zookeeper,io.fencegate.etcd,io.fencegate.micrometer,io.fencegate.shedlock,io.fencegate.jdbc,io.fencegate.spring,io.fencegate.spring.test</arg>
                                     </compilerArgs>
                                 </configuration>
                             </execution>
@@ -778,9 +778,10 @@
                                 <include>io/fencegate/client/login/*.java</include>
                                 <include>io/fencegate/client/replay/*.java</include>
                                 <include>io/fencegate/core/grant/*.java</include>
-                                <include>io/fencegate/journal/*.java</include>
-                                <include>io/fencegate/sequencer/*.java</include>
-                                <include>io/fencegate/storage/*.java</include>
+                                <include>io/fencegate/journal/JournalMark.java</include>
+                                <include>io/fencegate/journal/JournalReader.java</include>
+                                <include>io/fencegate/journal/JournalTrimmedException.java</include>
+                                <include>io/fencegate/journal/Replay.java</include>
                                 <include>io/fencegate/testkit/*.java</include>
                                 <include>io/fencegate/zookeeper/*.java</include>
                                 <include>io/fencegate/etcd/*.java</include>
@@ -791,8 +792,6 @@
                                 <include>io/fencegate/spring/test/*.java</include>
                                 <include>io/fencegate/client/external/*.java</include>
                                 <include>io/fencegate/client/file/*.java</include>
-                                <include>io/fencegate/core/fence/GatewayScope.java</include>
-                                <include>io/fencegate/core/fence/IssuerRule.java</include>
                                 <include>io/fencegate/client/session/CallTimes.java</include>
                                 <include>io/fencegate/client/session/keys/KeyChange.java</include>
                                 <include>io/fencegate/client/session/keys/LiveKeys.java</include>
@@ -808,25 +807,11 @@
                                 <include>io/fencegate/core/access/Principal.java</include>
                                 <include>io/fencegate/core/access/Right.java</include>
                                 <include>io/fencegate/core/login/LoginRefusal.java</include>
-                                <include>io/fencegate/journal/recovery/Checkpoint.java</include>
                                 <include>io/fencegate/journal/recovery/Cut.java</include>
                                 <include>io/fencegate/journal/recovery/JournalCorruptException.java</include>
                                 <include>io/fencegate/journal/recovery/JournalForeignException.java</include>
                                 <include>io/fencegate/journal/recovery/RecordHandler.java</include>
                                 <include>io/fencegate/journal/recovery/RecordView.java</include>
-                                <include>io/fencegate/sequencer/charter/LeaseSettings.java</include>
-                                <include>io/fencegate/sequencer/integrity/DamagedFileException.java</include>
-                                <include>io/fencegate/sequencer/login/Admission.java</include>
-                                <include>io/fencegate/sequencer/service/StopListener.java</include>
-                                <include>io/fencegate/sequencer/upkeep/Readiness.java</include>
-                                <include>io/fencegate/sequencer/upkeep/UpkeepConfig.java</include>
-                                <include>io/fencegate/storage/admission/Endpoints.java</include>
-                                <include>io/fencegate/storage/durability/Durability.java</include>
-                                <include>io/fencegate/storage/eventloop/EventLoopState.java</include>
-                                <include>io/fencegate/storage/recovery/FenceLimitsException.java</include>
-                                <include>io/fencegate/storage/recovery/RecoveryReport.java</include>
-                                <include>io/fencegate/storage/recovery/SealKeyMissingException.java</include>
-                                <include>io/fencegate/storage/session/SessionLimits.java</include>
                             </sourceFileIncludes>
                         </configuration>
                         <executions>

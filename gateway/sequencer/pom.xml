@@ -13,6 +13,10 @@
     <name>Fencegate :: sequencer</name>
     <description>The Raft cluster that grants leases and tokens</description>
 
+    <properties>
+        <no-api.phase>package</no-api.phase>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.fencegate</groupId>

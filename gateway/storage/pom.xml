@@ -13,6 +13,10 @@
     <name>Fencegate :: storage</name>
     <description>The gateway that checks tokens and journals writes</description>
 
+    <properties>
+        <no-api.phase>package</no-api.phase>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.fencegate</groupId>

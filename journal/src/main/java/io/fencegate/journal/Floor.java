@@ -10,10 +10,10 @@ package io.fencegate.journal;
  */
 public record Floor(long token) {
     /** No floor is specified. The gateway continues an existing journal, but refuses a missing or copied one. */
-    public static final Floor UNTOLD = new Floor(-1);
+    public static final Floor NOT_GIVEN = new Floor(-1);
 
     /** Declares that no fences were lost. The gateway may create a journal or use a copied one. */
-    public static final Floor NONE = new Floor(0);
+    public static final Floor NOTHING_LOST = new Floor(0);
 
     /**
      * Creates a token floor.
@@ -27,8 +27,8 @@ public record Floor(long token) {
         }
     }
 
-    /** {@return whether a floor is specified, which is false only for {@link #UNTOLD}} */
-    public boolean isTold() {
+    /** {@return whether a floor is specified, which is false only for {@link #NOT_GIVEN}} */
+    public boolean isGiven() {
         return token >= 0;
     }
 }

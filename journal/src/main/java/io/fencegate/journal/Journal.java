@@ -74,7 +74,7 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Opens or creates a journal with {@link Floor#NONE}, which declares that no fences were lost.
+     * Opens or creates a journal with {@link Floor#NOTHING_LOST}, which declares that no fences were lost.
      *
      * @param config the journal's configuration
      * @param handler receives the recovered resources
@@ -82,7 +82,7 @@ public final class Journal implements AutoCloseable {
      * @see #open(JournalConfig, Floor, RecoveryHandler)
      */
     public static Journal open(final JournalConfig config, final RecoveryHandler handler) {
-        return open(config, Floor.NONE, handler);
+        return open(config, Floor.NOTHING_LOST, handler);
     }
 
     /**
@@ -109,7 +109,7 @@ public final class Journal implements AutoCloseable {
         BackupGuard.requireOutside(config.directory());
         final JournalDirectory directory = new JournalDirectory(config.directory());
         FileSystemKind.below(directory.root()).check(directory.root());
-        if (!directory.holdsJournal() && !floor.isTold()) {
+        if (!directory.holdsJournal() && !floor.isGiven()) {
             throw new FloorMissingException(directory.root(), "there is no journal");
         }
         try {
@@ -128,7 +128,7 @@ public final class Journal implements AutoCloseable {
                 // Write the origin file first, or an interrupted first start would leave a journal that looks like a
                 // copy.
                 origin.renew();
-            } else if (!origin.isOriginal() && !floor.isTold()) {
+            } else if (!origin.isOriginal() && !floor.isGiven()) {
                 throw new FloorMissingException(
                         directory.root(), "this journal is a copy, and the original may have newer fences");
             }
@@ -187,7 +187,7 @@ public final class Journal implements AutoCloseable {
     /** Reads the token ceiling. Only the operator's floor can replace one that is damaged. */
     static StoredCeiling readCeiling(final JournalDirectory directory, final Floor floor) {
         final StoredCeiling ceiling = StoredCeiling.read(directory);
-        if (ceiling.isDamaged() && !floor.isTold()) {
+        if (ceiling.isDamaged() && !floor.isGiven()) {
             throw new FloorMissingException(
                     directory.root(), "the gateway did not stop cleanly, and its token ceiling is damaged");
         }

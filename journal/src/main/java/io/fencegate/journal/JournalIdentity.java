@@ -120,7 +120,7 @@ public record JournalIdentity(long journalId, long floor) {
      */
     public static void requireUsable(final Path journal, final Floor floor) {
         JournalRole.requireSingle(journal);
-        if (!floor.isTold() && isCopy(journal)) {
+        if (!floor.isGiven() && isCopy(journal)) {
             throw new FloorMissingException(journal, "this journal is a copy, and the original may have newer fences");
         }
     }

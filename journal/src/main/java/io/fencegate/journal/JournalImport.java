@@ -189,7 +189,7 @@ public final class JournalImport {
     }
 
     private void requireFloor(final Floor floor) {
-        if (floor.isTold()) {
+        if (floor.isGiven()) {
             return;
         }
         final JournalRole role = JournalRole.of(source);
@@ -220,7 +220,7 @@ public final class JournalImport {
         onStep.accept(Step.COPIED);
         try {
             // Removes a torn tail, and ends the journal with a complete, synced generation that members can continue.
-            Journal.open(config, floor.isTold() ? floor : Floor.NONE, new IgnoredResources())
+            Journal.open(config, floor.isGiven() ? floor : Floor.NOTHING_LOST, new IgnoredResources())
                     .close();
             return verify(staging);
         } catch (final JournalCorruptException damaged) {

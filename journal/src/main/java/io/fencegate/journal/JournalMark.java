@@ -1,7 +1,7 @@
 package io.fencegate.journal;
 
 /**
- * A reader's position in a journal. Pass it to {@link Replay#after} to resume reading, even in another process.
+ * Public API: a reader's position in a journal. Pass it to {@link Replay#after} to resume reading, even in another process.
  *
  * <p>Immutable.
  *

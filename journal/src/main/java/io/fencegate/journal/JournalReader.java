@@ -25,7 +25,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Reads a journal in order and verifies each record. It takes no lock and changes no files, so the gateway may be
+ * Public API: reads a journal in order and verifies each record. It takes no lock and changes no files, so the gateway may be
  * running. Use {@link Replay} to open a filtered reader.
  *
  * <p>A reader can follow a live journal across segments and gateway restarts: {@link #poll} returns 0 at the current

@@ -160,7 +160,7 @@ public final class JournalSplit implements AutoCloseable {
             throws IOException {
         final WriterOrigin origin = WriterOrigin.of(directory);
         final boolean isCopy = JournalRole.of(journal()).equals(JournalRole.SINGLE) && !origin.isOriginal();
-        if (isCopy && !floor.isTold()) {
+        if (isCopy && !floor.isGiven()) {
             throw new FloorMissingException(
                     journal(), "this journal is a copy, and the original may have newer fences");
         }

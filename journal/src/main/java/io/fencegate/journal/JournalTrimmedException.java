@@ -1,6 +1,6 @@
 package io.fencegate.journal;
 
-/** Thrown when retention has removed the records to be read. The journal is not damaged. */
+/** Public API: thrown when retention has removed the records to be read. The journal is not damaged. */
 public final class JournalTrimmedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

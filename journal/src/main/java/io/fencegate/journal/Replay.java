@@ -12,7 +12,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Builds a filtered {@link JournalReader}. By default it selects every record. A record must match all the filters that
+ * Public API: builds a filtered {@link JournalReader}. By default it selects every record. A record must match all the filters that
  * are set, and ranges include both ends.
  *
  * <pre>{@code

@@ -1,7 +1,7 @@
 /**
- * Public API: reads, verifies, repairs and trims a gateway's journal. Start with {@link io.fencegate.journal.Replay} to
- * read records, or {@link io.fencegate.journal.JournalVerifier} to check them.
+ * Writes, reads, verifies and repairs a gateway's journal. An application reads one with
+ * {@link io.fencegate.journal.Replay}.
  *
- * <p>Types and members marked "Internal" are not intended for applications.
+ * <p>Only the types marked "Public API" are intended for applications.
  */
 package io.fencegate.journal;

@@ -50,7 +50,7 @@ class EmptyMarkTest implements RecoveryHandler {
         assertMarks(restored);
 
         final JournalConfig member = JournalFixture.config(root.resolve("member"));
-        JournalImport.run(restored, member, Floor.NONE);
+        JournalImport.run(restored, member, Floor.NOTHING_LOST);
         Journal.resume(member, this).close();
         assertEquals(MARKED, marked);
 
@@ -60,7 +60,7 @@ class EmptyMarkTest implements RecoveryHandler {
             split.write(
                     children,
                     new JournalSplit.Rules(name -> name.endsWith("0") ? 0 : 1, seal -> false),
-                    Floor.NONE,
+                    Floor.NOTHING_LOST,
                     step -> {});
         }
         JournalRole.SINGLE.store(root.resolve("b"));

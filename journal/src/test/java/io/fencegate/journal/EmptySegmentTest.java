@@ -119,7 +119,7 @@ class EmptySegmentTest {
         new JournalRepair(path).cutAt(POSITION_LAST + 1);
         segments(2, 1, POSITION_LAST).close();
 
-        try (Journal journal = Journal.open(JournalFixture.config(path), Floor.NONE, fixture)) {
+        try (Journal journal = Journal.open(JournalFixture.config(path), Floor.NOTHING_LOST, fixture)) {
             assertEquals(List.of("orders token=7 last=7/3 at 1/5"), fixture.told);
             assertEquals(POSITION_LAST + 1, journal.position());
         }

@@ -316,7 +316,7 @@ class FullDiskTest {
     void aStopKeepsSpaceToStartWithManyNewResources() throws Exception {
         mount("tmpfs", 96);
         final JournalConfig config = new JournalConfig(disk.resolve("journal"), 16 * MEBIBYTE, 0, 64 << 10);
-        try (Journal journal = Journal.open(config, Floor.NONE, fixture)) {
+        try (Journal journal = Journal.open(config, Floor.NOTHING_LOST, fixture)) {
             for (int handle = 0; handle < 60_000; handle++) {
                 journal.tend(System.nanoTime());
                 fixture.raise(journal, handle, "accounts/customer-" + handle, 7);

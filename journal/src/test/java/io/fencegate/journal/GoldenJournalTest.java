@@ -144,7 +144,7 @@ class GoldenJournalTest {
         assertNull(report.violation());
         assertEquals(2, report.generations());
 
-        try (Journal journal = Journal.open(JournalFixture.config(restored), Floor.NONE, fixture)) {
+        try (Journal journal = Journal.open(JournalFixture.config(restored), Floor.NOTHING_LOST, fixture)) {
             assertEquals(3, journal.generation());
             assertEquals(List.of("orders/\u00e9 token=13 last=13/1 at 2/24", "stock token=12"), fixture.told);
         }
@@ -213,10 +213,10 @@ class GoldenJournalTest {
             boolean isAfterData = false;
             while (field.find()) {
                 fields++;
-                final boolean isTold = field.group(2).endsWith("Head")
+                final boolean isGiven = field.group(2).endsWith("Head")
                         || page.contains((isAfterData ? "then" : offset) + " " + field.group(1));
                 isAfterData = field.group().startsWith("<data");
-                if (!isTold || !page.contains(message.group(1) + " (")) {
+                if (!isGiven || !page.contains(message.group(1) + " (")) {
                     missing.add(message.group(1) + ": " + offset + " " + field.group(1));
                 }
                 offset += LENGTHS.getOrDefault(field.group(2), 0);

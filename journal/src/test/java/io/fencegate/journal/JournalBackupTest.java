@@ -126,7 +126,7 @@ class JournalBackupTest {
                 JournalBackup.run(source, backups, QUIET).directory().resolve(FIRST_SEGMENT)));
         restore(HIGH);
 
-        try (Journal journal = Journal.open(JournalFixture.config(restored), Floor.UNTOLD, fixture)) {
+        try (Journal journal = Journal.open(JournalFixture.config(restored), Floor.NOT_GIVEN, fixture)) {
             assertEquals(List.of("orders token=12 last=12/1 at 2/65"), fixture.told);
             assertEquals(HIGH.token(), journal.recovered().floor());
         }
@@ -332,7 +332,7 @@ class JournalBackupTest {
         }
 
         assertTrue(JournalCheckpoint.write(below.directory(), 0).position() > 3);
-        Journal.open(below, Floor.UNTOLD, fixture).close();
+        Journal.open(below, Floor.NOT_GIVEN, fixture).close();
         assertRefused(() -> JournalCheckpoint.write(restored, 0));
         assertRefused(() -> JournalCheckpoint.write(restored.resolve("journal"), 0));
     }
@@ -414,6 +414,6 @@ class JournalBackupTest {
         assertTrue(failure.reason().contains(reason), failure.reason());
         assertThrows(
                 FloorMissingException.class,
-                () -> Journal.open(JournalFixture.config(restored), Floor.UNTOLD, fixture));
+                () -> Journal.open(JournalFixture.config(restored), Floor.NOT_GIVEN, fixture));
     }
 }

@@ -113,7 +113,7 @@ class JournalCeilingTest {
         final Consumer<JournalImport.Step> check =
                 step -> assertEquals(step != JournalImport.Step.INSTALLED, Files.exists(witness), step.name());
 
-        new JournalImport(running, member, check).run(Floor.NONE);
+        new JournalImport(running, member, check).run(Floor.NOTHING_LOST);
 
         assertEquals(List.of(), list(memory));
     }
@@ -133,7 +133,7 @@ class JournalCeilingTest {
 
         assertEquals(CEILING + 1, floorAtStartOf(crashed));
         assertFalse(Files.exists(ceilingOf(crashed)));
-        try (Journal again = Journal.open(JournalFixture.config(crashed), Floor.UNTOLD, fixture)) {
+        try (Journal again = Journal.open(JournalFixture.config(crashed), Floor.NOT_GIVEN, fixture)) {
             assertEquals(CEILING + 1, again.recovered().floor());
             assertEquals(journal.identity(), again.identity());
         }
@@ -218,12 +218,12 @@ class JournalCeilingTest {
 
         final String refusal = assertThrows(
                         FloorMissingException.class,
-                        () -> Journal.open(JournalFixture.config(crashed), Floor.UNTOLD, fixture))
+                        () -> Journal.open(JournalFixture.config(crashed), Floor.NOT_GIVEN, fixture))
                 .getMessage();
         assertTrue(refusal.contains("token ceiling is damaged"), refusal);
         assertThrows(
                 FloorMissingException.class,
-                () -> JournalImport.run(crashed, JournalFixture.config(temporary.resolve("member")), Floor.UNTOLD));
+                () -> JournalImport.run(crashed, JournalFixture.config(temporary.resolve("member")), Floor.NOT_GIVEN));
         try (Journal repaired = Journal.open(JournalFixture.config(crashed), new Floor(7), fixture)) {
             assertEquals(7, repaired.recovered().floor());
         }
@@ -237,7 +237,7 @@ class JournalCeilingTest {
             Files.delete(witness());
         }
         final JournalConfig member = JournalFixture.config(temporary.resolve("member"));
-        JournalImport.run(crashed, member, Floor.NONE);
+        JournalImport.run(crashed, member, Floor.NOTHING_LOST);
 
         try (Journal imported = Journal.resume(member, fixture)) {
             assertEquals(isRebooted ? CEILING + 1 : 0, imported.recovered().floor());

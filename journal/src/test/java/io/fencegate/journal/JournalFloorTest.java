@@ -35,7 +35,7 @@ class JournalFloorTest {
     }
 
     private String refusal(final Path directory) {
-        return assertThrows(FloorMissingException.class, () -> open(directory, Floor.UNTOLD))
+        return assertThrows(FloorMissingException.class, () -> open(directory, Floor.NOT_GIVEN))
                 .getMessage();
     }
 
@@ -48,7 +48,7 @@ class JournalFloorTest {
         try (Journal journal = open(gone, new Floor(7))) {
             assertEquals(7, journal.recovered().floor());
         }
-        try (Journal journal = open(gone, Floor.UNTOLD)) {
+        try (Journal journal = open(gone, Floor.NOT_GIVEN)) {
             assertEquals(7, journal.recovered().floor());
         }
         try (Journal journal = open(gone, new Floor(5))) {
@@ -61,9 +61,9 @@ class JournalFloorTest {
     void aCopyIsNotTakenForTheJournal() throws IOException {
         final Path original = temporary.resolve("original");
         final Path restored = temporary.resolve("restored");
-        open(original, Floor.NONE).close();
+        open(original, Floor.NOTHING_LOST).close();
         copy(original, restored);
-        open(original, Floor.UNTOLD).close();
+        open(original, Floor.NOT_GIVEN).close();
 
         for (int attempt = 0; attempt < 2; attempt++) {
             assertTrue(refusal(restored).contains("this journal is a copy"));
@@ -72,7 +72,7 @@ class JournalFloorTest {
         try (Journal journal = open(restored, new Floor(9))) {
             assertEquals(9, journal.recovered().floor());
         }
-        open(restored, Floor.UNTOLD).close();
+        open(restored, Floor.NOT_GIVEN).close();
 
         Files.delete(restored.resolve("writer.origin"));
         assertTrue(refusal(restored).contains("this journal is a copy"), "a backup without the file is one too");
@@ -95,30 +95,30 @@ class JournalFloorTest {
         }
         final long identity = identity(restored, new Floor(9));
         assertNotEquals(journalId, identity);
-        assertEquals(identity, identity(restored, Floor.UNTOLD), "and the same one from then on");
+        assertEquals(identity, identity(restored, Floor.NOT_GIVEN), "and the same one from then on");
         assertEquals(identity, identity(restored, new Floor(9)), "also if it is told again");
         assertNotEquals(identity, identity(again, new Floor(9)));
         copy(restored, temporary.resolve("third"));
         assertNotEquals(
                 identity, identity(temporary.resolve("third"), new Floor(9)), "another copy, and the same word");
         copy(restored, temporary.resolve("unchanged"));
-        assertEquals(identity, identity(temporary.resolve("unchanged"), Floor.NONE), "nothing came behind it");
+        assertEquals(identity, identity(temporary.resolve("unchanged"), Floor.NOTHING_LOST), "nothing came behind it");
     }
 
     /** A whole disk that was put back names its inodes rightly. */
     @Test
     void aStartThatBreaksOffDoesNotForgetThatABackupWasPutBack() {
-        final long journalId = identity(temporary, Floor.NONE);
+        final long journalId = identity(temporary, Floor.NOTHING_LOST);
         WriterOrigin.of(new JournalDirectory(temporary)).onRestored();
-        assertNotEquals(journalId, identity(temporary, Floor.UNTOLD));
+        assertNotEquals(journalId, identity(temporary, Floor.NOT_GIVEN));
     }
 
     @Test
     void itKnowsWhenItWasLastUsed() throws IOException {
-        open(temporary, Floor.NONE).close();
+        open(temporary, Floor.NOTHING_LOST).close();
         final long longAgoMs = 1_000_000_000_000L;
         Files.setLastModifiedTime(new JournalDirectory(temporary).writerOrigin(), FileTime.fromMillis(longAgoMs));
-        try (Journal journal = open(temporary, Floor.UNTOLD)) {
+        try (Journal journal = open(temporary, Floor.NOT_GIVEN)) {
             assertEquals(longAgoMs, journal.lastUsedMs());
         }
     }
@@ -131,7 +131,7 @@ class JournalFloorTest {
 
     @Test
     void aCopyIsKnownAlsoWhereTheJournalStoodBefore() throws IOException {
-        open(temporary, Floor.NONE).close();
+        open(temporary, Floor.NOTHING_LOST).close();
         final Path origin = new JournalDirectory(temporary).writerOrigin();
         final byte[] backup = Files.readAllBytes(origin);
         Files.delete(origin);
@@ -142,7 +142,7 @@ class JournalFloorTest {
 
     @Test
     void aDamagedOriginIsThatOfACopy() throws IOException {
-        open(temporary, Floor.NONE).close();
+        open(temporary, Floor.NOTHING_LOST).close();
         final Path origin = new JournalDirectory(temporary).writerOrigin();
         final byte[] bytes = Files.readAllBytes(origin);
         bytes[8] ^= (byte) 0x80;
@@ -155,9 +155,9 @@ class JournalFloorTest {
     void aBackupThatIsWrittenOverTheJournalIsKnown() throws Exception {
         final Path directory = temporary.resolve("journal");
         final Path backup = temporary.resolve("backup");
-        open(directory, Floor.NONE).close();
+        open(directory, Floor.NOTHING_LOST).close();
         copyOver(directory, backup);
-        try (Journal journal = open(directory, Floor.UNTOLD)) {
+        try (Journal journal = open(directory, Floor.NOT_GIVEN)) {
             fixture.raise(journal, 0, "orders", 11);
         }
         final Object inode = Files.getAttribute(directory.resolve("writer.lock"), "unix:ino");
@@ -167,13 +167,13 @@ class JournalFloorTest {
         assertEquals(inode, Files.getAttribute(directory.resolve("writer.lock"), "unix:ino"), "cp writes into files");
         assertTrue(refusal(directory).contains("this journal is a copy"));
         open(directory, new Floor(12)).close();
-        open(directory, Floor.UNTOLD).close();
+        open(directory, Floor.NOT_GIVEN).close();
     }
 
     @Test
     void aBackupOfARunningGatewayIsKnownAMinuteLater() throws IOException {
         final JournalDirectory directory = new JournalDirectory(temporary);
-        try (Journal journal = open(temporary, Floor.NONE)) {
+        try (Journal journal = open(temporary, Floor.NOTHING_LOST)) {
             journal.tend(0);
             final byte[] backup = Files.readAllBytes(directory.writerOrigin());
             fixture.raise(journal, 0, "orders", 11);
@@ -192,9 +192,9 @@ class JournalFloorTest {
     @Test
     void aJournalThatWasMovedIsNoCopy() throws IOException {
         final Path before = temporary.resolve("before");
-        open(before, Floor.NONE).close();
+        open(before, Floor.NOTHING_LOST).close();
         final Path after = Files.move(before, temporary.resolve("after"));
-        try (Journal journal = open(after, Floor.UNTOLD)) {
+        try (Journal journal = open(after, Floor.NOT_GIVEN)) {
             assertEquals(2, journal.generation());
         }
     }
@@ -202,7 +202,7 @@ class JournalFloorTest {
     @Test
     void whoMayReadOneFileMayReadAll() throws IOException {
         final Path directory = temporary.resolve("journal");
-        open(directory, Floor.NONE).close();
+        open(directory, Floor.NOTHING_LOST).close();
         try (Stream<Path> paths = Files.walk(directory)) {
             final Set<Object> permissions = new HashSet<>();
             for (final Path file : paths.filter(Files::isRegularFile).toList()) {
@@ -229,7 +229,8 @@ class JournalFloorTest {
     @Test
     void aPlaceThatCannotBeWrittenIsNamed() {
         final Path place = Path.of("/proc/journal");
-        final UncheckedIOException refused = assertThrows(UncheckedIOException.class, () -> open(place, Floor.NONE));
+        final UncheckedIOException refused =
+                assertThrows(UncheckedIOException.class, () -> open(place, Floor.NOTHING_LOST));
         assertTrue(refused.getMessage().contains("directory=" + place), refused.getMessage());
     }
 

@@ -46,7 +46,7 @@ class JournalIdentityTest {
         assertEquals(SCHEMA_1_RECORDS, fencesAndRefusals());
         final JournalHash hash = JournalHash.of(directory, 1, 26, false);
 
-        try (Journal journal = Journal.open(JournalFixture.config(directory), Floor.NONE, fixture)) {
+        try (Journal journal = Journal.open(JournalFixture.config(directory), Floor.NOTHING_LOST, fixture)) {
             assertEquals(List.of("orders/\u00e9 token=13 last=13/1 at 2/24", "stock token=12"), fixture.told);
             fixture.raise(journal, 1, "stock", 15, "host-b:2", "bob");
             journal.appender()

@@ -56,7 +56,7 @@ class JournalImportTest {
             file.setLength(80 << 20);
         }
 
-        importInto(target, Floor.UNTOLD);
+        importInto(target, Floor.NOT_GIVEN);
 
         assertTrue(Files.size(new JournalDirectory(target).segmentFile(1, 1)) < 1 << 20);
     }
@@ -67,7 +67,7 @@ class JournalImportTest {
         crashAt(step);
         assertTrue(Files.notExists(target) || JournalRole.of(source).equals(JournalRole.RETIRED));
 
-        final JournalReport report = importInto(target, Floor.UNTOLD);
+        final JournalReport report = importInto(target, Floor.NOT_GIVEN);
         assertEquals(5, report.positionLast());
         assertFalse(JournalImport.isUnfinished(target));
         assertEquals(JournalRole.IMPORTED, JournalRole.of(target));
@@ -88,11 +88,11 @@ class JournalImportTest {
                 new JournalRetention(source).keepFrom(Long.MAX_VALUE).positionFirst();
         assertTrue(positionFirst > 1);
         crashAt(Step.RETIRED);
-        importInto(target, Floor.UNTOLD);
+        importInto(target, Floor.NOT_GIVEN);
         assertEquals("1/2\n", Files.readString(target.resolveSibling("partition")));
 
         final Path survivor = root.resolve("survivor/journal");
-        JournalImport.run(target, JournalFixture.config(survivor), Floor.NONE);
+        JournalImport.run(target, JournalFixture.config(survivor), Floor.NOTHING_LOST);
         JournalBackup.run(survivor.resolve("."), root.resolve("backups"), step -> {});
         final Path restored = root.resolve("restored/journal");
         JournalRestore.prepare(root.resolve("backups"), JournalFixture.config(restored))
@@ -101,7 +101,7 @@ class JournalImportTest {
 
         assertEquals(
                 positionFirst,
-                JournalImport.run(restored, JournalFixture.config(last), Floor.UNTOLD)
+                JournalImport.run(restored, JournalFixture.config(last), Floor.NOT_GIVEN)
                         .positionFirst());
         assertEquals("1/2\n", Files.readString(last.resolveSibling("partition")));
         try (Journal journal = Journal.resume(JournalFixture.config(last), fixture)) {
@@ -115,7 +115,7 @@ class JournalImportTest {
         Files.writeString(source.resolve("partition"), "1/2\n");
         Files.writeString(Files.createDirectories(target.getParent()).resolve("partition"), "0/2\n");
 
-        assertThrows(JournalForeignException.class, () -> importInto(target, Floor.UNTOLD));
+        assertThrows(JournalForeignException.class, () -> importInto(target, Floor.NOT_GIVEN));
         assertEquals(JournalRole.SINGLE, JournalRole.of(source));
     }
 
@@ -125,22 +125,23 @@ class JournalImportTest {
         try (Journal journal = JournalFixture.open(source)) {
             fixture.write(journal, 0, 7, 3, "later");
         }
-        assertEquals(3, importInto(root.resolve("other/journal"), Floor.UNTOLD).writesAccepted());
-        assertThrows(JournalForeignException.class, () -> importInto(target, Floor.UNTOLD));
+        assertEquals(
+                3, importInto(root.resolve("other/journal"), Floor.NOT_GIVEN).writesAccepted());
+        assertThrows(JournalForeignException.class, () -> importInto(target, Floor.NOT_GIVEN));
         assertTrue(Files.notExists(target));
     }
 
     @Test
     void refusalsLeaveTheSourceInService() throws IOException {
         try (Journal running = JournalFixture.open(source)) {
-            assertThrows(JournalInUseException.class, () -> importInto(target, Floor.UNTOLD));
+            assertThrows(JournalInUseException.class, () -> importInto(target, Floor.NOT_GIVEN));
             fixture.write(running, 0, 7, 3, "still running");
         }
         final JournalConfig full = new JournalConfig(target, 1 << 20, 1L << 60, 64 << 10);
-        assertThrows(UncheckedIOException.class, () -> JournalImport.run(source, full, Floor.UNTOLD));
+        assertThrows(UncheckedIOException.class, () -> JournalImport.run(source, full, Floor.NOT_GIVEN));
         assertFalse(JournalImport.isUnfinished(target));
         Files.createDirectories(target);
-        assertThrows(JournalForeignException.class, () -> importInto(target, Floor.UNTOLD));
+        assertThrows(JournalForeignException.class, () -> importInto(target, Floor.NOT_GIVEN));
 
         fixture.openTold(source).close();
         assertEquals(List.of("orders token=7 last=7/3 at 2/6"), fixture.told);
@@ -154,7 +155,7 @@ class JournalImportTest {
             file.write(0xFF);
         }
         final JournalCorruptException damage =
-                assertThrows(JournalCorruptException.class, () -> importInto(target, Floor.UNTOLD));
+                assertThrows(JournalCorruptException.class, () -> importInto(target, Floor.NOT_GIVEN));
         assertEquals(segment.toString(), damage.file());
         assertEquals(JournalRole.SINGLE, JournalRole.of(source));
         assertFalse(JournalImport.isUnfinished(target));
@@ -163,7 +164,7 @@ class JournalImportTest {
     @Test
     void aSurvivorNeedsAFloorAndGetsANewIdentity() {
         JournalRole.memberOf(1).store(source);
-        assertThrows(FloorMissingException.class, () -> importInto(target, Floor.UNTOLD));
+        assertThrows(FloorMissingException.class, () -> importInto(target, Floor.NOT_GIVEN));
         importInto(target, new Floor(99));
         try (Journal journal = Journal.resume(JournalFixture.config(target), fixture)) {
             assertEquals(99, journal.recovered().floor());
@@ -182,6 +183,6 @@ class JournalImportTest {
                 throw new InternalError("crash");
             }
         });
-        assertThrows(InternalError.class, () -> crashing.run(Floor.UNTOLD));
+        assertThrows(InternalError.class, () -> crashing.run(Floor.NOT_GIVEN));
     }
 }

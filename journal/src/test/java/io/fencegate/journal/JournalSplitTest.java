@@ -62,7 +62,7 @@ class JournalSplitTest {
                 }
             }
         }
-        split(Floor.UNTOLD, seal -> false);
+        split(Floor.NOT_GIVEN, seal -> false);
         final Content whole = new Content(parent());
 
         for (int child = 0; child < CHILDREN; child++) {
@@ -132,7 +132,7 @@ class JournalSplitTest {
         }
         assertEquals(0, KeptFixture.list(parent()).positionCopied());
         JournalRole.IMPORTED.store(parent());
-        split(Floor.UNTOLD, seal -> false);
+        split(Floor.NOT_GIVEN, seal -> false);
         JournalRole.SINGLE.store(parent());
 
         final Content whole = new Content(parent());
@@ -153,7 +153,7 @@ class JournalSplitTest {
             journal.fenceLog().appendReclaim(1, 5);
             fixture.raiseLogged(journal, 1, "name-2", 6);
         }
-        split(Floor.UNTOLD, seal -> false);
+        split(Floor.NOT_GIVEN, seal -> false);
 
         final Content whole = new Content(parent());
         for (int child = 0; child < CHILDREN; child++) {
@@ -176,7 +176,7 @@ class JournalSplitTest {
         }
         IoUtil.delete(memory.toFile(), false);
         Files.write(ceiling, stored);
-        split(Floor.UNTOLD, seal -> false);
+        split(Floor.NOT_GIVEN, seal -> false);
 
         assertEquals(1001, new Content(child(2)).floor);
     }
@@ -186,7 +186,7 @@ class JournalSplitTest {
         try (Journal journal = JournalFixture.open(parent())) {
             fixture.raise(journal, 0, "name-0", 7);
         }
-        split(Floor.UNTOLD, seal -> seal == 9);
+        split(Floor.NOT_GIVEN, seal -> seal == 9);
 
         assertEquals(List.of("name-0"), List.copyOf(new Content(child(0)).byName.keySet()));
         assertTrue(new Content(child(1)).byName.get("fencegate.split.1").get(0).startsWith("7 8 9 "));
@@ -197,7 +197,7 @@ class JournalSplitTest {
         JournalFixture.open(parent()).close();
         Files.delete(new JournalDirectory(parent()).writerOrigin());
 
-        assertThrows(FloorMissingException.class, () -> split(Floor.UNTOLD, seal -> false));
+        assertThrows(FloorMissingException.class, () -> split(Floor.NOT_GIVEN, seal -> false));
         split(new Floor(50), seal -> false);
         assertEquals(50, new Content(child(1)).floor);
     }
@@ -210,7 +210,7 @@ class JournalSplitTest {
         }
         try (JournalSplit split = JournalSplit.lock(parent())) {
             final JournalSplit.Rules rules = new JournalSplit.Rules(name -> 0, seal -> false);
-            split.write(List.of(JournalFixture.config(child(0))), rules, Floor.UNTOLD, step -> {});
+            split.write(List.of(JournalFixture.config(child(0))), rules, Floor.NOT_GIVEN, step -> {});
             assertThrows(JournalForeignException.class, () -> JournalFixture.open(child(0)));
             split.retire(2);
         }
@@ -223,7 +223,7 @@ class JournalSplitTest {
     void aChildIsNotBackedUpAmongItsParentsBackups() throws IOException {
         JournalFixture.open(parent()).close();
         JournalBackup.run(parent(), directory.resolve("backups"), step -> {});
-        split(Floor.UNTOLD, seal -> false);
+        split(Floor.NOT_GIVEN, seal -> false);
         Files.writeString(child(0).resolve("partition"), "0/3\n");
 
         assertThrows(
@@ -292,7 +292,7 @@ class JournalSplitTest {
 
         Content(final Path path) {
             final RecordView record = new RecordView();
-            try (Journal journal = Journal.open(JournalFixture.config(path), Floor.UNTOLD, this);
+            try (Journal journal = Journal.open(JournalFixture.config(path), Floor.NOT_GIVEN, this);
                     StoredRecords stored = journal.openStored();
                     KeptRecords kept = new KeptRecords(new JournalDirectory(path), journal.journalId())) {
                 identity = journal.identity();

@@ -382,7 +382,7 @@ class KeptRecordsTest {
                 .run(new Floor(100), progress -> {});
         fixture.assertKept(restored);
         final Path imported = temporary.resolve("imported");
-        JournalImport.run(restored, JournalFixture.config(imported), Floor.NONE);
+        JournalImport.run(restored, JournalFixture.config(imported), Floor.NOTHING_LOST);
         fixture.assertKept(imported);
     }
 

@@ -101,7 +101,7 @@ class TrimmedRecordsTest implements IndexListener {
             split.write(
                     children.stream().map(JournalFixture::config).toList(),
                     new JournalSplit.Rules(name -> 1, seal -> false),
-                    Floor.NONE,
+                    Floor.NOTHING_LOST,
                     step -> {});
         }
         final JournalDirectory child = new JournalDirectory(children.get(1));

@@ -79,7 +79,7 @@ public final class RoundTripBenchmark implements Benchmark {
                     InProcessGateway gateway = InProcessGateway.withOwnSessions(config);
                     PinnedLayout layout = new PinnedLayout(run)) {
                 driver.take();
-                layout.apply(Threading.LINE, EchoBaseline.THREAD_NAME);
+                layout.apply(Threading.EVENT_LOOP, EchoBaseline.THREAD_NAME);
                 return measure(run, gateway, baseline);
             }
         }

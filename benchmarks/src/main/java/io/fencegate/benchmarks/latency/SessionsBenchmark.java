@@ -46,7 +46,7 @@ public final class SessionsBenchmark implements Benchmark {
         final SessionLimits defaults = SessionLimits.DEFAULT;
         final SessionLimits limits = new SessionLimits(
                 Math.max(defaults.sessionsMax(), count + 1),
-                defaults.answersPendingMax(),
+                defaults.responsesPendingMax(),
                 TIMEOUT_NS,
                 TIMEOUT_NS,
                 defaults.refusalsPerSecond());

@@ -12,6 +12,7 @@ import io.fencegate.client.WriterConfig;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
+import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.Gateway;
@@ -34,7 +35,7 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public final class InProcessGateway implements SystemUnderTest, AutoCloseable {
     /** The most pending writes that the gateway allows a session by default. */
-    public static final int WINDOW = SessionLimits.DEFAULT.answersPendingMax();
+    public static final int WINDOW = SessionLimits.DEFAULT.responsesPendingMax();
 
     private static final String RESOURCE = "benchmarks/";
     private static final int RETRANSMIT_LENGTH = 16 << 20;
@@ -53,8 +54,8 @@ public final class InProcessGateway implements SystemUnderTest, AutoCloseable {
     private InProcessGateway(final SystemConfig config, final Consumer<InProcessGateway> connect) {
         this.config = config;
         endpoints = config.driver().transport() == Transport.IPC ? Endpoints.ipc() : FreeEndpoints.ofGateway();
-        gateway = components.add(
-                Gateway.launch(gatewayConfig(), (agent, cause) -> failure = "agent=" + agent + " cause=" + cause));
+        gateway = components.add(Gateway.launch(
+                gatewayConfig(), Floor.NOTHING_LOST, (agent, cause) -> failure = "agent=" + agent + " cause=" + cause));
         try {
             connect.accept(this);
         } catch (final RuntimeException e) {
@@ -87,7 +88,7 @@ public final class InProcessGateway implements SystemUnderTest, AutoCloseable {
                 config.durability(),
                 FenceLimits.DEFAULT,
                 config.sessions(),
-                Threading.SHARED.withLine(() -> idle).withThreads(this::newThread),
+                Threading.SHARED.withEventLoop(() -> idle).withThreads(this::newThread),
                 SealKey.Source.of(),
                 CredentialBook.NONE);
     }
@@ -129,7 +130,7 @@ public final class InProcessGateway implements SystemUnderTest, AutoCloseable {
     public String channel() {
         return endpoints.isIpc()
                 ? Endpoints.IPC_REQUESTS
-                : "aeron:udp?endpoint=" + endpoints.udpRequests() + "|control=" + endpoints.udpAnswers();
+                : "aeron:udp?endpoint=" + endpoints.udpRequests() + "|control=" + endpoints.udpResponses();
     }
 
     /** Returns the configuration of its clients. */
@@ -156,7 +157,7 @@ public final class InProcessGateway implements SystemUnderTest, AutoCloseable {
 
     /** Checks that the gateway counted every acknowledged write, and that each stream's last one reads back. */
     public void verify() {
-        final long accepted = gateway.counters().answers(Verdict.ACCEPTED);
+        final long accepted = gateway.counters().responses(Verdict.ACCEPTED);
         final long acknowledged =
                 writers.stream().mapToLong(WriteStream::acknowledged).sum();
         if (accepted != acknowledged) {
@@ -167,7 +168,7 @@ public final class InProcessGateway implements SystemUnderTest, AutoCloseable {
 
     public Thread eventLoop() {
         return threads.stream()
-                .filter(thread -> Threading.LINE.equals(thread.getName()))
+                .filter(thread -> Threading.EVENT_LOOP.equals(thread.getName()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -6,6 +6,7 @@ import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.Gateway;
@@ -39,7 +40,7 @@ final class GatewayStart implements Callable<Double> {
         final String resource = FilledJournal.nameOf(journal.resources() - 1);
         final Grant grant = new Grant(resource, FilledJournal.TOKEN, FilledJournal.CLIENT_ID, LEASE_MS, 0);
         final long startNs = System.nanoTime();
-        try (Gateway gateway = Gateway.launch(config, this::onFailure);
+        try (Gateway gateway = Gateway.launch(config, Floor.NOTHING_LOST, this::onFailure);
                 FencegateClient caller = FencegateClient.connect(client);
                 FencedWriter writer = caller.open(grant)) {
             final long elapsedNs = System.nanoTime() - startNs;

@@ -78,7 +78,7 @@ public final class ThroughputBenchmark implements Benchmark {
             final Path baseline = scratch.directory().resolve("floor");
             pairs = run.rounds(size.warmups(), size.blocks())
                     .compare(
-                            () -> subject(config, size, () -> layout.apply(Threading.LINE), run::isStopped),
+                            () -> subject(config, size, () -> layout.apply(Threading.EVENT_LOOP), run::isStopped),
                             () -> baseline(baseline, size, run::isStopped));
         }
         return Measure.ratio(ID, what, GOAL, pairs, Block::rate, Names.GATEWAY_AND_BASELINE, "writes/s")

@@ -98,7 +98,7 @@ final class Rehearsal {
         HttpServer.create().stop(0);
         // This fails if the cache was deleted meanwhile, which the journal would create again.
         final Path journal = Files.createDirectory(directory.resolve("journal"));
-        JournalIdentity.declare(new JournalConfig(journal, FILE_LENGTH, 0, FILE_LENGTH), Floor.NONE);
+        JournalIdentity.declare(new JournalConfig(journal, FILE_LENGTH, 0, FILE_LENGTH), Floor.NOTHING_LOST);
     }
 
     /** Runs the most common commands against sockets that never respond, and returns their exit codes. */

@@ -24,7 +24,7 @@ class DerivedJournalTest {
     @BeforeEach
     void createJournal() {
         source = root.resolve("source");
-        JournalIdentity.declare(new JournalConfig(source.resolve("journal"), 1 << 20, 0, 64 << 10), Floor.NONE);
+        JournalIdentity.declare(new JournalConfig(source.resolve("journal"), 1 << 20, 0, 64 << 10), Floor.NOTHING_LOST);
     }
 
     @Test

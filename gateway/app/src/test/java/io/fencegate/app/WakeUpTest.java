@@ -19,6 +19,7 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Token;
+import io.fencegate.journal.Floor;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.storage.Gateway;
@@ -109,6 +110,7 @@ class WakeUpTest {
         final Configuration configuration = Configuration.of(Settings.all(), List.of(new Source("test", settings)));
         parts.add(Gateway.launch(
                 Gateways.config(configuration, directory, aeron, SealKey.Source.of()),
+                Floor.NOTHING_LOST,
                 (agent, cause) -> failures.add(cause)));
         final ClientConfig config = isUdp
                 ? ClientConfig.of(parts.add(EmbeddedDriver.launch()).aeronDirectoryName())
@@ -121,7 +123,7 @@ class WakeUpTest {
     private static long allocatedByRound(final FencedWriter writer) throws IOException {
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final long eventLoop = Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().equals(Threading.LINE))
+                .filter(thread -> thread.getName().equals(Threading.EVENT_LOOP))
                 .findAny()
                 .orElseThrow()
                 .threadId();

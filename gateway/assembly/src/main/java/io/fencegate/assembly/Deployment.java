@@ -110,7 +110,7 @@ public final class Deployment {
     /**
      * Starts a single gateway on the running media driver of the data directory.
      *
-     * @param floor the operator's token floor, or {@link Floor#UNTOLD}
+     * @param floor the operator's token floor, or {@link Floor#NOT_GIVEN}
      * @param checkWait how long to wait for the sequencer's registry before going on without it; empty for no limit
      */
     public ServerEndpoints startGateway(final Floor floor, final Optional<Duration> checkWait) {
@@ -150,7 +150,7 @@ public final class Deployment {
      * Starts one member of a replicated gateway, with its own media driver.
      *
      * @param node its index in {@code gateway.members}
-     * @param floor the operator's token floor, or {@link Floor#UNTOLD}
+     * @param floor the operator's token floor, or {@link Floor#NOT_GIVEN}
      * @param checkWait how long to wait for the sequencer's registry before going on without it; empty for no limit
      */
     public ServerEndpoints startMember(final int node, final Floor floor, final Optional<Duration> checkWait) {
@@ -180,7 +180,7 @@ public final class Deployment {
      * Starts a media driver, all nodes of the sequencer, and the gateway or all members of each partition. This is what
      * {@code fencegate up} runs.
      *
-     * @param floor the operator's token floor, or {@link Floor#UNTOLD}
+     * @param floor the operator's token floor, or {@link Floor#NOT_GIVEN}
      * @param replaces whether a gateway that would be refused starts with a new floor instead
      */
     public ServerEndpoints startAll(final Floor floor, final boolean replaces, final Optional<ProxyLauncher> proxy) {
@@ -231,7 +231,7 @@ public final class Deployment {
         final Admission admission = Admissions.ofSequencer(configuration, listener);
         final Path state = DataDirectory.sequencer(directory);
         final SequencerCreation creation = new SequencerCreation(directory);
-        if (floor.equals(Floor.NONE)) {
+        if (floor.equals(Floor.NOTHING_LOST)) {
             Sequencers.guardOfAll(state).acceptCopies();
         }
         final String ingress = Sequencers.launch(

@@ -200,7 +200,7 @@ public final class EmbeddedDeployment implements AutoCloseable {
             final Path own = directory.resolve("aeron-member" + id);
             final GatewayConfig shared = Gateways.config(configuration, directory, own.toString(), keys)
                     .withCredentials(credentials);
-            configs.add(settings.config(id, addresses, directory, shared, Floor.NONE));
+            configs.add(settings.config(id, addresses, directory, shared, Floor.NOTHING_LOST));
         }
         return configs;
     }

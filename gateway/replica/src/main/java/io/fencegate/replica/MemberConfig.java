@@ -61,7 +61,7 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor, 
                         .withRetained(journal.retainedBytes(), journal.retainedNs()),
                 Durability.DISK,
                 gateway.fences(),
-                gateway.sessions().withAnswersPendingMax(RESPONSES_PENDING_MAX),
+                gateway.sessions().withResponsesPendingMax(RESPONSES_PENDING_MAX),
                 gateway.threading(),
                 gateway.keys(),
                 gateway.credentials(),
@@ -90,7 +90,7 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor, 
         return new MemberConfig(
                 node,
                 GatewayConfig.of(aeronDirectory.toString(), JournalConfig.of(directory)),
-                Floor.UNTOLD,
+                Floor.NOT_GIVEN,
                 EventLoopSetup.NONE);
     }
 

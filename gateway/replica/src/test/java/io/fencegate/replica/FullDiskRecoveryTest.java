@@ -72,8 +72,8 @@ class FullDiskRecoveryTest {
         final List<Throwable> failures = new CopyOnWriteArrayList<>();
         try (MediaDriver driver = EmbeddedDriver.launch()) {
             final String aeron = driver.aeronDirectoryName();
-            final Gateway gateway =
-                    Gateway.launch(GatewayConfig.of(aeron, journal), Floor.NONE, (agent, cause) -> failures.add(cause));
+            final Gateway gateway = Gateway.launch(
+                    GatewayConfig.of(aeron, journal), Floor.NOTHING_LOST, (agent, cause) -> failures.add(cause));
             try (gateway;
                     FencegateClient client = FencegateClient.connect(
                             ClientConfig.of(aeron).withGateway("aeron:ipc").withClientId(1))) {

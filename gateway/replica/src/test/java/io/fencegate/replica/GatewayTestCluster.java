@@ -95,7 +95,7 @@ final class GatewayTestCluster extends TestCluster<GatewayMember> implements Nod
                 .withGateway(GatewayConfig.of("replaced", new JournalConfig(root, 1 << 20, 0, 64 << 10))
                         .withFences(FENCES))
                 .withTimings(TIMINGS)
-                .withFloor(Floor.NONE);
+                .withFloor(Floor.NOTHING_LOST);
         return GatewayMember.launch(ownSettings.apply(settings.apply(config)), this);
     }
 

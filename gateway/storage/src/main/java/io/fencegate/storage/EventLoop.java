@@ -64,7 +64,7 @@ final class EventLoop implements Agent, AutoCloseable {
                 config.threading().isWoken() && canBeWoken && doorbell.listen(DoorbellAddress.ofGateway(directory));
         idle = sleeps
                 ? new WorkCountIdleStrategy(this::sleep)
-                : config.threading().line().get();
+                : config.threading().eventLoop().get();
         if (sleeps && localDriver != null) {
             localDriver.addWatcher(doorbell);
         }

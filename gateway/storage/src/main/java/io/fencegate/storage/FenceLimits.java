@@ -68,7 +68,7 @@ public record FenceLimits(int resourcesMax, long nameBytesMax, int payloadLength
     }
 
     /**
-     * Internal: allocates an empty table with these limits.
+     * Allocates an empty table with these limits.
      *
      * @param nameSeed random, and unknown to clients
      * @return the table, which the caller must close

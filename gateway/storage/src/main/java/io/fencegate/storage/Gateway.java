@@ -53,23 +53,10 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Starts a gateway with {@link Floor#NONE}, creating the journal if necessary. This does not guard against a lost
-     * or restored journal. For that, pass {@link Floor#UNTOLD} to {@link #launch(GatewayConfig, Floor, FailStop)},
-     * which also lists the exceptions.
-     *
-     * @param config the gateway's configuration
-     * @param failStop called when an agent fails
-     * @return the running gateway; the caller must close it
-     */
-    public static Gateway launch(final GatewayConfig config, final FailStop failStop) {
-        return launch(config, Floor.NONE, failStop);
-    }
-
-    /**
      * Starts a gateway and blocks until it has recovered its journal and is serving.
      *
      * @param config the gateway's configuration
-     * @param floor the token floor, {@link Floor#NONE} for a first start, or {@link Floor#UNTOLD} for a normal restart
+     * @param floor the token floor, {@link Floor#NOTHING_LOST} for a first start, or {@link Floor#NOT_GIVEN} for a normal restart
      * @param failStop called when an agent fails
      * @return the running gateway; the caller must close it
      * @throws io.fencegate.journal.FloorMissingException if the journal is missing or is a copy, and no floor is
@@ -100,7 +87,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Internal: returns the live counters.
+     * Returns the live counters.
      *
      * @return the counters, readable until the gateway is closed
      */
@@ -119,7 +106,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Internal: syncs all fences and gives up the token ceiling, for a process that is about to halt without closing
+     * Syncs all fences and gives up the token ceiling, for a process that is about to halt without closing
      * the gateway. Its next start then refuses no holder, even if shared memory is gone. Any thread may call it.
      *
      * @return false if that did not finish within 5 seconds
@@ -179,8 +166,8 @@ public final class Gateway implements AutoCloseable {
 
         // 5. Hand the recovered state to the event loop.
         startEventLoop();
-        agents.line().measure(fences.usage(), config.scope());
-        agents.line()
+        agents.eventLoop().measure(fences.usage(), config.scope());
+        agents.eventLoop()
                 .serve(new Served(
                         fences,
                         sealer,
@@ -197,7 +184,7 @@ public final class Gateway implements AutoCloseable {
     /** A duty cycle that started before the handover would still refuse a hello that is sent after the launch. */
     private void awaitServing() {
         final long deadlineNs = System.nanoTime() + SERVING_WAIT_NS;
-        while (!agents.line().isServing() && System.nanoTime() - deadlineNs < 0) {
+        while (!agents.eventLoop().isServing() && System.nanoTime() - deadlineNs < 0) {
             LockSupport.parkNanos(SERVING_POLL_NS);
         }
     }
@@ -225,7 +212,7 @@ public final class Gateway implements AutoCloseable {
         if (eventLoopRunner != null) {
             return;
         }
-        eventLoop = new EventLoop(agents.line(), config);
+        eventLoop = new EventLoop(agents.eventLoop(), config);
         eventLoopRunner = agents.runEventLoop(eventLoop);
         agents.listen();
     }
@@ -234,7 +221,7 @@ public final class Gateway implements AutoCloseable {
         if (eventLoopRunner == null) {
             return;
         }
-        final EventLoopAgent agent = agents.line();
+        final EventLoopAgent agent = agents.eventLoop();
         agent.drain();
         eventLoop.onBackgroundWork();
         final long startNs = System.nanoTime();

@@ -19,7 +19,6 @@ import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.durability.SealingAgent;
 import io.fencegate.storage.durability.SegmentAgent;
 import io.fencegate.storage.durability.SyncAgent;
-import io.fencegate.storage.eventloop.Errands;
 import io.fencegate.storage.eventloop.EventLoopAgent;
 import io.fencegate.storage.eventloop.GatewayCounters;
 import io.fencegate.storage.eventloop.Handover;
@@ -57,7 +56,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Internal: the agents around an event loop, for a single gateway and for a member of a replicated one. They admit
+ * The agents around an event loop, for a single gateway and for a member of a replicated one. They admit
  * clients, maintain the journal, reload keys and serve replays. The owner runs the event loop and opens the journal.
  *
  * <p>Started and closed by one thread at a time.
@@ -268,7 +267,7 @@ public final class GatewayAgents implements AutoCloseable {
     }
 
     /** {@return the event loop's agent, once connected} */
-    public EventLoopAgent line() {
+    public EventLoopAgent eventLoop() {
         return eventLoopAgent;
     }
 
@@ -280,16 +279,6 @@ public final class GatewayAgents implements AutoCloseable {
     /** {@return the replay agent's lookups in the fence table, which the event loop's thread must complete} */
     public ResourceInquiry inquiry() {
         return inquiry;
-    }
-
-    /**
-     * {@return the cross-thread requests between the event loop and the replay agent}
-     *
-     * @deprecated use {@link #inquiry()}
-     */
-    @Deprecated
-    public Errands errands() {
-        return new Errands(inquiry, olderRecords);
     }
 
     /** {@return the event loop's sealer, whose keys are reloaded} */

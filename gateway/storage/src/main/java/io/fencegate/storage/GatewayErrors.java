@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Internal: the gateway's log of distinct errors, stored in the media driver's directory for other processes to read.
+ * The gateway's log of distinct errors, stored in the media driver's directory for other processes to read.
  * Closing the gateway deletes the file; after a crash it remains until the next start.
  *
  * <p>Thread-safe. Created and closed by the thread that launches the gateway.

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Internal: the file that ties a gateway's data to its partition. Data without it is unpartitioned. Any thread. */
+/** The file that ties a gateway's data to its partition. Data without it is unpartitioned. Any thread. */
 public final class PartitionFile {
     /** The file's name. It holds one line, {@code index/count}. */
     public static final String NAME = "partition";

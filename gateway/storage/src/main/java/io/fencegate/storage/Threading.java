@@ -23,30 +23,30 @@ import org.agrona.concurrent.IdleStrategy;
  *
  * @param mode how background agents are scheduled
  * @param sleepMaxNs the longest an agent sleeps before it runs its timed work, in nanoseconds; positive
- * @param line supplies the event loop's idle strategy
+ * @param eventLoop supplies the event loop's idle strategy
  * @param sync supplies the sync agents' idle strategies
  * @param admission supplies the idle strategies of the admission and replay agents
  * @param threads creates the threads; each is given one of {@link #NAMES} before it starts
- * @param isWoken whether the event loop sleeps until woken; {@code line} then applies only when wake-ups are
+ * @param isWoken whether the event loop sleeps until woken; {@code eventLoop} then applies only when wake-ups are
  *     unavailable
  */
 public record Threading(
         SchedulerMode mode,
         long sleepMaxNs,
-        Supplier<IdleStrategy> line,
+        Supplier<IdleStrategy> eventLoop,
         Supplier<IdleStrategy> sync,
         Supplier<IdleStrategy> admission,
         ThreadFactory threads,
         boolean isWoken) {
     /** The name of the event loop's thread. */
-    public static final String LINE = EventLoopAgent.ROLE_NAME;
+    public static final String EVENT_LOOP = EventLoopAgent.ROLE_NAME;
 
     /**
      * The names of all threads in the order that cores are assigned, latency-critical threads first. The admission
      * thread also runs the conductor of the gateway's Aeron client.
      */
     public static final List<String> NAMES = List.of(
-            LINE,
+            EVENT_LOOP,
             SyncAgent.FENCES_ROLE_NAME,
             SyncAgent.RECORDS_ROLE_NAME,
             SegmentAgent.ROLE_NAME,
@@ -77,18 +77,18 @@ public record Threading(
      *
      * @param mode how background agents are scheduled
      * @param sleepMaxNs the longest an agent sleeps before it runs its timed work, in nanoseconds; positive
-     * @param line supplies the event loop's idle strategy
+     * @param eventLoop supplies the event loop's idle strategy
      * @param sync supplies the sync agents' idle strategies
      * @param admission supplies the idle strategies of the admission and replay agents
      * @param threads creates the threads; each is given one of {@link #NAMES} before it starts
-     * @param isWoken whether the event loop sleeps until woken; {@code line} then applies only when wake-ups are
+     * @param isWoken whether the event loop sleeps until woken; {@code eventLoop} then applies only when wake-ups are
      *     unavailable
      * @throws NullPointerException if an argument is null
      * @throws IllegalArgumentException if {@code sleepMaxNs} is not positive
      */
     public Threading {
         Objects.requireNonNull(mode, "mode");
-        Objects.requireNonNull(line, "line");
+        Objects.requireNonNull(eventLoop, "eventLoop");
         Objects.requireNonNull(sync, "sync");
         Objects.requireNonNull(admission, "admission");
         Objects.requireNonNull(threads, "threads");
@@ -102,7 +102,7 @@ public record Threading(
      *
      * @param mode how background agents are scheduled
      * @param sleepMaxNs the longest an agent sleeps before it runs its timed work, in nanoseconds; positive
-     * @param line supplies the event loop's idle strategy
+     * @param eventLoop supplies the event loop's idle strategy
      * @param sync supplies the sync agents' idle strategies
      * @param admission supplies the idle strategies of the admission and replay agents
      * @param threads creates the threads; each is given one of {@link #NAMES} before it starts
@@ -112,26 +112,26 @@ public record Threading(
     public Threading(
             final SchedulerMode mode,
             final long sleepMaxNs,
-            final Supplier<IdleStrategy> line,
+            final Supplier<IdleStrategy> eventLoop,
             final Supplier<IdleStrategy> sync,
             final Supplier<IdleStrategy> admission,
             final ThreadFactory threads) {
-        this(mode, sleepMaxNs, line, sync, admission, threads, false);
+        this(mode, sleepMaxNs, eventLoop, sync, admission, threads, false);
     }
 
     /**
      * Creates a {@link SchedulerMode#DEDICATED} configuration with unpinned threads.
      *
-     * @param line supplies the event loop's idle strategy
+     * @param eventLoop supplies the event loop's idle strategy
      * @param sync supplies the sync agents' idle strategies
      * @param admission supplies the idle strategies of the admission and replay agents
      * @throws NullPointerException if an argument is null
      */
     public Threading(
-            final Supplier<IdleStrategy> line,
+            final Supplier<IdleStrategy> eventLoop,
             final Supplier<IdleStrategy> sync,
             final Supplier<IdleStrategy> admission) {
-        this(SchedulerMode.DEDICATED, SLEEP_MAX_NS, line, sync, admission, Thread::new);
+        this(SchedulerMode.DEDICATED, SLEEP_MAX_NS, eventLoop, sync, admission, Thread::new);
     }
 
     /**
@@ -141,7 +141,7 @@ public record Threading(
      * @return the modified copy
      */
     public Threading withThreads(final ThreadFactory factory) {
-        return new Threading(mode, sleepMaxNs, line, sync, admission, factory, isWoken);
+        return new Threading(mode, sleepMaxNs, eventLoop, sync, admission, factory, isWoken);
     }
 
     /**
@@ -150,7 +150,7 @@ public record Threading(
      * @param idleStrategies supplies the event loop's idle strategy
      * @return the modified copy
      */
-    public Threading withLine(final Supplier<IdleStrategy> idleStrategies) {
+    public Threading withEventLoop(final Supplier<IdleStrategy> idleStrategies) {
         return new Threading(mode, sleepMaxNs, idleStrategies, sync, admission, threads, false);
     }
 
@@ -160,7 +160,7 @@ public record Threading(
      * @return the modified copy
      */
     public Threading withWakeUps() {
-        return new Threading(mode, sleepMaxNs, SHARED.line, sync, admission, threads, true);
+        return new Threading(mode, sleepMaxNs, SHARED.eventLoop, sync, admission, threads, true);
     }
 
     private static IdleStrategy backoff(final long parkMaxUs) {

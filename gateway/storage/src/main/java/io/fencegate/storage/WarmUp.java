@@ -42,7 +42,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersManager;
 
 /**
- * Internal: runs synthetic lock cycles and writes when a gateway starts, so that the JIT compiler has compiled their path. It
+ * Runs synthetic lock cycles and writes when a gateway starts, so that the JIT compiler has compiled their path. It
  * uses its own event loop, fence table and temporary journal.
  *
  * <p>The calling thread alternates between the client and the event loop.
@@ -181,20 +181,20 @@ public final class WarmUp {
         send(encoder.open(LOCK_CYCLES));
         await();
         int sequence = 0;
-        while (sequence < writes && counters.answers(Verdict.STORAGE_FULL) == 0 && !shouldStop.getAsBoolean()) {
+        while (sequence < writes && counters.responses(Verdict.STORAGE_FULL) == 0 && !shouldStop.getAsBoolean()) {
             for (int i = 0; i < WRITES_PER_CYCLE; i++) {
                 sequence++;
                 send(encoder.write(LOCK_CYCLES, sequence));
             }
             await();
         }
-        if (counters.answers(Verdict.STORAGE_FULL) > 0) {
+        if (counters.responses(Verdict.STORAGE_FULL) > 0) {
             throw new UncheckedIOException(
                     new IOException("no space for the temporary warm-up journal: writes=" + sequence));
         }
-        if (counters.answers(Verdict.ACCEPTED) != LOCK_CYCLES + sequence) {
+        if (counters.responses(Verdict.ACCEPTED) != LOCK_CYCLES + sequence) {
             throw new IllegalStateException("the warm-up gateway did not accept all writes: writes="
-                    + (LOCK_CYCLES + sequence) + " accepted=" + counters.answers(Verdict.ACCEPTED));
+                    + (LOCK_CYCLES + sequence) + " accepted=" + counters.responses(Verdict.ACCEPTED));
         }
         offer(encoder.goodbye());
         while (counters.get(GatewayCounter.SESSIONS) > 0) {

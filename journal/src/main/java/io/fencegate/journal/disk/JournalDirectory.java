@@ -271,16 +271,6 @@ public final class JournalDirectory {
         }
     }
 
-    /**
-     * Syncs a directory's entries.
-     *
-     * @deprecated not related to a journal's layout, and no longer used
-     */
-    @Deprecated
-    public static void sync(final Path directory) throws IOException {
-        SyncedFile.sync(directory);
-    }
-
     /** Treats a missing directory as empty, because retention may just have removed it. */
     private static List<Path> list(final Path directory) {
         try (Stream<Path> paths = Files.list(directory)) {

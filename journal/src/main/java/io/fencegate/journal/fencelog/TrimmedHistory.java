@@ -1,6 +1,5 @@
 package io.fencegate.journal.fencelog;
 
-import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.Checkpoint;
 import io.fencegate.journal.recovery.EntrySource;
@@ -9,10 +8,8 @@ import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.agrona.CloseHelper;
 
@@ -60,31 +57,6 @@ public final class TrimmedHistory implements EntrySource, AutoCloseable {
             final JournalDirectory directory, final long journalId, final Checkpoint start, final FenceLedger table)
             throws IOException {
         return CheckpointFile.write(directory.trimmed(start.position()), journalId, start, table);
-    }
-
-    /**
-     * Moves the start of history forward and syncs it. Only for a journal without kept files.
-     *
-     * @param start the point after which history is retained
-     * @param table every resource's state at that point
-     * @throws UncheckedIOException if the file cannot be written; the previous one then still applies
-     * @deprecated use {@code JournalRetention}, which also copies the records that must survive
-     */
-    @Deprecated
-    public static void write(
-            final JournalDirectory directory, final long journalId, final Checkpoint start, final FenceLedger table) {
-        try {
-            final Path path = directory.trimmed(start.position());
-            Files.move(prepare(directory, journalId, start, table), path, StandardCopyOption.ATOMIC_MOVE);
-            SyncedFile.sync(directory.root());
-            for (final long older : directory.trimmed()) {
-                if (older < start.position()) {
-                    Files.deleteIfExists(directory.trimmed(older));
-                }
-            }
-        } catch (final IOException e) {
-            throw new UncheckedIOException("history cannot be trimmed: directory=" + directory.root(), e);
-        }
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.fencegate.journal.recovery;
 
 /**
- * Public API: the point in the journal and fence log that a checkpoint covers. A checkpoint is written only after the
+ * The point in the journal and fence log that a checkpoint covers. A checkpoint is written only after the
  * journal is synced up to its position.
  *
  * <p>Immutable.

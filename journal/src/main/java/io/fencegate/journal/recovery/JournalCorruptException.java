@@ -2,7 +2,7 @@ package io.fencegate.journal.recovery;
 
 /**
  * Public API: thrown when synced records are damaged, missing or out of order, or contradict the fence log. Use
- * {@link io.fencegate.journal.JournalRepair} to see what a repair would lose.
+ * {@code fencegate journal repair} to see what a repair would lose.
  */
 public final class JournalCorruptException extends RuntimeException {
     private static final long serialVersionUID = 1L;

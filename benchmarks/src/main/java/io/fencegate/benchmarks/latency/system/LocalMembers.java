@@ -32,7 +32,7 @@ public final class LocalMembers implements AutoCloseable {
             for (int id = 0; id < MEMBERS; id++) {
                 members.add(GatewayMember.launch(
                         MemberConfig.of(id, addresses, directory.resolve("node" + id), buffers.resolve("aeron" + id))
-                                .withFloor(Floor.NONE),
+                                .withFloor(Floor.NOTHING_LOST),
                         (member, reason, message, cause) -> failure = message));
             }
             await(

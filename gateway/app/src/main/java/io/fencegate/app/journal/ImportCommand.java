@@ -163,7 +163,7 @@ public final class ImportCommand implements Callable<Integer> {
                     from, "this journal was restored and has crashed since, so its import needs a new floor above 0");
         }
         final JournalReport report = JournalImport.run(from, target, floor);
-        source.handOver(target.directory().getParent(), floor.equals(Floor.NONE));
+        source.handOver(target.directory().getParent(), floor.equals(Floor.NOTHING_LOST));
         if (JournalIdentity.storedFloor(target.directory()) < floor.token()) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -175,9 +175,9 @@ public final class ImportCommand implements Callable<Integer> {
 
     private Floor floor() {
         if (floor == null) {
-            return Floor.UNTOLD;
+            return Floor.NOT_GIVEN;
         }
-        return "0".equals(floor) ? Floor.NONE : new Floor(Formats.parseToken(floor));
+        return "0".equals(floor) ? Floor.NOTHING_LOST : new Floor(Formats.parseToken(floor));
     }
 
     private void print(final JournalReport report, final Path journal) {

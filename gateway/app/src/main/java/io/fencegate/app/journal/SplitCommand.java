@@ -157,9 +157,9 @@ public final class SplitCommand implements Callable<Integer> {
 
     private Floor floor() {
         if (floor == null) {
-            return Floor.UNTOLD;
+            return Floor.NOT_GIVEN;
         }
-        return "0".equals(floor) ? Floor.NONE : new Floor(Formats.parseToken(floor));
+        return "0".equals(floor) ? Floor.NOTHING_LOST : new Floor(Formats.parseToken(floor));
     }
 
     private void print(final Path directory, final boolean isNew) {

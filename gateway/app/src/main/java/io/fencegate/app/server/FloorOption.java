@@ -22,19 +22,19 @@ final class FloorOption {
     /** Like {@link #floor(Configuration)}, for a command that has {@code --replace}. */
     Floor floor(final Configuration configuration, final boolean replaces) {
         final Floor floor = floor(configuration);
-        if (replaces && floor.equals(Floor.NONE)) {
+        if (replaces && floor.equals(Floor.NOTHING_LOST)) {
             throw new CommandException(ExitCode.USAGE, "--replace needs a floor above 0; leave out --floor to get one");
         }
         return floor;
     }
 
-    /** Returns the token floor, or {@link Floor#UNTOLD} if the option was not given. */
+    /** Returns the token floor, or {@link Floor#NOT_GIVEN} if the option was not given. */
     Floor floor(final Configuration configuration) {
         if (token == null) {
-            return Floor.UNTOLD;
+            return Floor.NOT_GIVEN;
         }
         if ("0".equals(token)) {
-            return Floor.NONE;
+            return Floor.NOTHING_LOST;
         }
         return new Floor(
                 configuration.get(Settings.TOKENS_ISSUER).isExternal()

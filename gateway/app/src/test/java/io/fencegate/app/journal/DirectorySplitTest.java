@@ -158,7 +158,7 @@ class DirectorySplitTest {
                 .getMessage()
                 .replaceFirst(".*ends=0(:[0-9a-f:]+);.*", "$1");
         final DirectorySplit.Options options = new DirectorySplit.Options(
-                configOf(directory.resolve("journal")), Floor.UNTOLD, List.of("1" + end, "2" + end));
+                configOf(directory.resolve("journal")), Floor.NOT_GIVEN, List.of("1" + end, "2" + end));
         assertTrue(new DirectorySplit(directory, 2, options, done -> {}).run());
 
         final Path child = PartitionDirectories.of(directory, 1);
@@ -224,7 +224,7 @@ class DirectorySplitTest {
         final JournalConfig journal =
                 new JournalConfig(directory.resolve("journal"), 1 << 20, freeFloorBytes, 64 << 10);
         return new DirectorySplit(
-                        directory, count, new DirectorySplit.Options(journal, Floor.UNTOLD, List.of()), progress)
+                        directory, count, new DirectorySplit.Options(journal, Floor.NOT_GIVEN, List.of()), progress)
                 .run();
     }
 
@@ -261,7 +261,7 @@ class DirectorySplitTest {
 
     private static Map<String, Long> fencesOf(final Path journal) {
         final Fences fences = new Fences();
-        Journal.open(configOf(journal), Floor.UNTOLD, fences).close();
+        Journal.open(configOf(journal), Floor.NOT_GIVEN, fences).close();
         return fences.tokens;
     }
 

@@ -72,13 +72,13 @@ public final class GatewayDirectory {
      * before the sequencer starts.
      */
     public static Floor floorOf(final Path directory, final Floor given) {
-        if (given.isTold() || DataDirectory.hadJournal(directory)) {
+        if (given.isGiven() || DataDirectory.hadJournal(directory)) {
             return given;
         }
         if (Files.notExists(DataDirectory.sequencer(directory))) {
             DataDirectory.createJournalDirectory(members(directory));
         }
-        return Files.exists(members(directory)) ? Floor.NONE : given;
+        return Files.exists(members(directory)) ? Floor.NOTHING_LOST : given;
     }
 
     /** Returns whether the directory has the journal of a member that {@code up} does not run. */

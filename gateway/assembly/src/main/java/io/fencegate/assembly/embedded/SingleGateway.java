@@ -25,7 +25,7 @@ public final class SingleGateway implements EmbeddedGateway {
     @Override
     public void start() {
         if (gateway == null) {
-            launch(Floor.NONE);
+            launch(Floor.NOTHING_LOST);
         }
     }
 

@@ -195,7 +195,7 @@ final class HostNodes implements AutoCloseable {
         components.<AutoCloseable>add(() -> checks.close());
         members.launch(
                 keys,
-                Floor.UNTOLD,
+                Floor.NOT_GIVEN,
                 isFounding ? checks.onlyAfterStart() : checks,
                 member -> Pinning.placement(pinning).apply(member.withTopology(addresses.ofGateway())),
                 components);
@@ -223,9 +223,9 @@ final class HostNodes implements AutoCloseable {
         }
         try {
             if (creation.createsJournal()) {
-                Preparation.run(site, Floor.NONE, false, CREATION_WAIT, setup.checkWait(), setup.listener());
+                Preparation.run(site, Floor.NOTHING_LOST, false, CREATION_WAIT, setup.checkWait(), setup.listener());
             } else if (site.stored().exists()) {
-                Preparation.run(site, Floor.UNTOLD, false, CREATION_WAIT, setup.checkWait(), setup.listener());
+                Preparation.run(site, Floor.NOT_GIVEN, false, CREATION_WAIT, setup.checkWait(), setup.listener());
             }
         } catch (final AssemblyException refused) {
             throw StartChecks.atStart(refused);

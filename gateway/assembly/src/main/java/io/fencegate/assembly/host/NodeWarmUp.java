@@ -81,6 +81,6 @@ final class NodeWarmUp {
                         MemberAddresses.reserve(HOST, 1, ports),
                         scratch,
                         Gateways.config(configuration, scratch, driver, SealKey.Source.of()),
-                        Floor.NONE);
+                        Floor.NOTHING_LOST);
     }
 }

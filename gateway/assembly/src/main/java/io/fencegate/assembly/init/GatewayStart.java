@@ -106,7 +106,7 @@ final class GatewayStart {
 
     /** A journal replaces another only with a higher floor, which does no harm if nothing was ever fenced. */
     private Floor floorOfNew(final RegistryCheck check, final Floor given) {
-        final Optional<Standing> standing = given.isTold() ? check.requireHighEnough(given) : Optional.empty();
+        final Optional<Standing> standing = given.isGiven() ? check.requireHighEnough(given) : Optional.empty();
         return standing.map(Standing::known)
                         .filter(known -> known.floor() >= given.token())
                         .isPresent()
@@ -117,7 +117,7 @@ final class GatewayStart {
     private Floor checkSingle(final Floor floor, final boolean replaces) {
         final boolean isCopy = JournalIdentity.isCopy(first.journal());
         if (replaces
-                && !floor.isTold()
+                && !floor.isGiven()
                 && (isCopy
                         || StoredCeiling.read(new JournalDirectory(first.journal()))
                                 .isDamaged())) {
@@ -130,14 +130,14 @@ final class GatewayStart {
         final RegistryCheck check = checkOf(first);
         final Finding finding = check.compare(first.server(floor).orElseThrow(), intentOf(first, floor), true);
         if (finding.refusal() == null) {
-            if (floor.equals(Floor.NONE) && first.hasSequencer()) {
+            if (floor.equals(Floor.NOTHING_LOST) && first.hasSequencer()) {
                 check.remember(Intent.INTACT);
             }
             return floor;
         }
         // The operator has asked for a floor before, as by a restore, and it has turned out too low.
         final boolean isCompleting = first.starter() == Site.Starter.UP && finding.is(Objection.FLOOR_TOO_LOW);
-        if (!floor.isTold() && (replaces || isCompleting) && !finding.is(Objection.OVERLAP)) {
+        if (!floor.isGiven() && (replaces || isCompleting) && !finding.is(Objection.OVERLAP)) {
             return newFloor();
         }
         throw RefusalText.of(first, finding);
@@ -185,7 +185,7 @@ final class GatewayStart {
 
     /** Returns null if nothing says which journal the member has. */
     private Finding compareMember(final Site site, final Floor floor) {
-        final Optional<Server> server = site.server(Floor.UNTOLD);
+        final Optional<Server> server = site.server(Floor.NOT_GIVEN);
         if (server.isEmpty()) {
             return null;
         }
@@ -257,7 +257,7 @@ final class GatewayStart {
 
     /** A member without a log copies everything before it votes, so it may take over the stamp of its predecessor. */
     private void expectSeeding(final Site site) {
-        final boolean isImported = site.server(Floor.UNTOLD)
+        final boolean isImported = site.server(Floor.NOT_GIVEN)
                 .filter(server -> server.role() == Server.Role.IMPORTED)
                 .isPresent();
         if (site.hasSequencer() && !isImported && !new MemberFiles(site).hasLog()) {
@@ -271,7 +271,7 @@ final class GatewayStart {
     }
 
     private boolean hasServed(final Site site) {
-        return site.server(Floor.UNTOLD)
+        return site.server(Floor.NOT_GIVEN)
                 .filter(server -> server.role() == Server.Role.MEMBER)
                 .isPresent();
     }
@@ -281,7 +281,7 @@ final class GatewayStart {
     }
 
     private static Intent intentOf(final Site site, final Floor floor) {
-        if (floor.equals(Floor.NONE)) {
+        if (floor.equals(Floor.NOTHING_LOST)) {
             return Intent.INTACT;
         }
         final boolean hasIntent = site.checkIns().read().intent() != Intent.NONE;

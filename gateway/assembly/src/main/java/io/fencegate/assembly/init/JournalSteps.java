@@ -64,7 +64,7 @@ final class JournalSteps {
             JournalIdentity.reserve(target);
         }
         PartitionFile.claim(site.partitionHome(), site.partition(), false);
-        JournalIdentity.declare(site.journalConfig(target), floor.isTold() ? floor : Floor.NONE);
+        JournalIdentity.declare(site.journalConfig(target), floor.isGiven() ? floor : Floor.NOTHING_LOST);
         return new Result(
                 State.CREATED,
                 OptionalLong.of(JournalIdentity.of(target).journalId()),

@@ -52,7 +52,7 @@ final class MemberPreparation implements Preparation.Kind {
             return floor;
         }
         steps.replacement().requireAllowedAtStart(floor);
-        return createForMember(floor, null).state() == State.EMPTY ? Floor.UNTOLD : floor;
+        return createForMember(floor, null).state() == State.EMPTY ? Floor.NOT_GIVEN : floor;
     }
 
     @Override
@@ -69,7 +69,7 @@ final class MemberPreparation implements Preparation.Kind {
         final Result result;
         if (mayCreate && isPrepared(floor)) {
             result = files.dropOutdatedPrepared(steps.check()) ? empty() : adoptForMember(prepared());
-        } else if (mayCreate && (floor.isTold() || !DataDirectory.hadJournal(site.directory()))) {
+        } else if (mayCreate && (floor.isGiven() || !DataDirectory.hadJournal(site.directory()))) {
             if (floor.token() > 0) {
                 steps.check().requireHighEnough(floor);
             }
@@ -83,7 +83,7 @@ final class MemberPreparation implements Preparation.Kind {
 
     /** A member that was rolled back may start, because it then reseeds before it votes. */
     private Result checkMember(final Floor floor) {
-        final Optional<Server> server = site.isReadable() ? site.server(Floor.UNTOLD) : Optional.empty();
+        final Optional<Server> server = site.isReadable() ? site.server(Floor.NOT_GIVEN) : Optional.empty();
         if (server.isEmpty()) {
             return adoptForMember(site.journal());
         }
@@ -91,7 +91,7 @@ final class MemberPreparation implements Preparation.Kind {
             return steps.drill();
         }
         final boolean isImported = server.get().role() == Server.Role.IMPORTED;
-        final boolean isIntact = isImported && (floor.equals(Floor.NONE) || hasIntent(Intent.INTACT));
+        final boolean isIntact = isImported && (floor.equals(Floor.NOTHING_LOST) || hasIntent(Intent.INTACT));
         final boolean reseeds = !isImported && (hasIntent(Intent.RESEED) || !new MemberFiles(site).hasLog());
         final Intent intent = isIntact ? Intent.INTACT : reseeds ? Intent.RESEED : Intent.REPLACE;
         final Finding finding = steps.check().compare(server.get(), intent, false);

@@ -97,7 +97,7 @@ public final class Preparation {
     Result run(final Floor floor, final Duration wait) {
         final Supplier<Result> work = () -> kind.prepare(floor, wait);
         // A restart writes nothing that it can do without, because a gateway starts on a full disk too.
-        return marked(explained(site, () -> kind.hasJournal() && !floor.isTold() ? work.get() : locked(work)));
+        return marked(explained(site, () -> kind.hasJournal() && !floor.isGiven() ? work.get() : locked(work)));
     }
 
     /** Gives the directory a new floor, and registers it in place of the partition's journal. */
@@ -123,7 +123,7 @@ public final class Preparation {
      * @throws AssemblyException REFUSED if the partition has another journal, or has had a higher fence
      */
     Floor beforeStart(final Floor floor) {
-        final boolean mayCreate = floor.isTold() && site.member() == 0 && site.hasSequencer();
+        final boolean mayCreate = floor.isGiven() && site.member() == 0 && site.hasSequencer();
         return !mayCreate || kind.hasJournal() ? floor : locked(() -> kind.registerFirstStart(floor));
     }
 

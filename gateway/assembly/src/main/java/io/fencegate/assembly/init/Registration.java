@@ -89,7 +89,7 @@ final class Registration {
         final long journalId =
                 files.holdsJournal() ? JournalIdentity.of(target).journalId() : JournalIdentity.reserve(target);
         final JournalChange change = new JournalChange(
-                floor.isTold() ? RegistryAction.DECLARE : RegistryAction.CREATE,
+                floor.isGiven() ? RegistryAction.DECLARE : RegistryAction.CREATE,
                 site.entryOf(new JournalIdentity(journalId, Math.max(0, floor.token()))));
         if (change.action() == RegistryAction.CREATE) {
             // The level that has check-ins also finds out whether gateways have served without an entry.
@@ -121,7 +121,7 @@ final class Registration {
     }
 
     private Decision withoutSequencer(final Floor floor) {
-        if (floor.isTold()) {
+        if (floor.isGiven()) {
             return Decision.UNREGISTERED;
         }
         final boolean isExternal =

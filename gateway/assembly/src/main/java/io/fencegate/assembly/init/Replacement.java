@@ -45,7 +45,7 @@ final class Replacement {
 
     /** Returns the operator's floor if it is not provably too low, or else a new one from the sequencer. */
     Floor floor(final Floor given, final Duration wait) {
-        if (given.isTold()) {
+        if (given.isGiven()) {
             site.stored().requireBelow(given, RefusalText.withoutFloor(site));
             check.requireHighEnough(given);
             return given;

@@ -49,7 +49,7 @@ final class SinglePreparation implements Preparation.Kind {
     public Result prepare(final Floor floor, final Duration wait) {
         final Path journal = site.journal();
         if (!hasJournal()) {
-            if (!floor.isTold() && DataDirectory.hadJournal(site.directory())) {
+            if (!floor.isGiven() && DataDirectory.hadJournal(site.directory())) {
                 throw RefusalText.ofLost(site);
             }
             return establish(
@@ -67,16 +67,16 @@ final class SinglePreparation implements Preparation.Kind {
         if (JournalIdentity.isCopy(journal)) {
             site.stored().requireBelow(floor, RefusalText.withoutFloor(site));
         }
-        final Finding finding =
-                steps.check().compare(server.get(), floor.equals(Floor.NONE) ? Intent.INTACT : Intent.REPLACE, false);
-        if (finding.is(Objection.FLOOR_TOO_LOW) && !floor.isTold() && finding.standing() != null) {
+        final Finding finding = steps.check()
+                .compare(server.get(), floor.equals(Floor.NOTHING_LOST) ? Intent.INTACT : Intent.REPLACE, false);
+        if (finding.is(Objection.FLOOR_TOO_LOW) && !floor.isGiven() && finding.standing() != null) {
             // The gateway that this one replaces has gone on serving since the restore, or since an interrupted init.
             return replace(floor, wait);
         }
         if (finding.refusal() != null) {
             throw RefusalText.of(site, finding);
         }
-        if (floor.equals(Floor.NONE) && site.hasSequencer()) {
+        if (floor.equals(Floor.NOTHING_LOST) && site.hasSequencer()) {
             steps.check().remember(Intent.INTACT);
         }
         return establish(floor, Optional.ofNullable(finding.standing()), wait);
@@ -85,7 +85,7 @@ final class SinglePreparation implements Preparation.Kind {
     @Override
     public Result replace(final Floor given, final Duration wait) {
         if (hasJournal()) {
-            JournalIdentity.requireUsable(site.journal(), Floor.NONE);
+            JournalIdentity.requireUsable(site.journal(), Floor.NOTHING_LOST);
             PartitionFile.claim(site.journal(), site.partition(), true);
         }
         final Floor floor = steps.replacement().floor(given, wait);
@@ -104,7 +104,7 @@ final class SinglePreparation implements Preparation.Kind {
         before.ifPresent(standing -> steps.replacement().expectLateFences(standing, first));
         final Result result;
         if (hasJournal()) {
-            if (floor.isTold()) {
+            if (floor.isGiven()) {
                 JournalIdentity.declare(site.journalConfig(journal), floor);
             }
             result = steps.adopt(journal);
@@ -119,7 +119,7 @@ final class SinglePreparation implements Preparation.Kind {
             throw RefusalText.ofUnfinished(
                     site, FailureKind.UNREACHABLE, "the sequencer has not responded, or has refused the login");
         }
-        JournalIdentity.declare(site.journalConfig(journal), steps.replacement().floor(Floor.UNTOLD, wait));
+        JournalIdentity.declare(site.journalConfig(journal), steps.replacement().floor(Floor.NOT_GIVEN, wait));
         return new Result(
                 result.state(), result.journalId(), steps.adopt(journal).isRegistered());
     }

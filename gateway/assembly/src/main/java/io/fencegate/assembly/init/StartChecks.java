@@ -49,7 +49,7 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
     private final String endpoints;
     private final boolean isExternal;
     private final boolean replaces;
-    private Floor floorStarted = Floor.UNTOLD;
+    private Floor floorStarted = Floor.NOT_GIVEN;
     private boolean isCreating;
     private boolean hasFailed;
 

@@ -123,7 +123,7 @@ public record Site(Configuration configuration, Path directory, OptionalInt node
 
     /** Returns whether there is a journal that this site may serve from, and whose ID can be read. */
     public boolean isReadable() {
-        return readServer(Floor.UNTOLD).isPresent();
+        return readServer(Floor.NOT_GIVEN).isPresent();
     }
 
     /**

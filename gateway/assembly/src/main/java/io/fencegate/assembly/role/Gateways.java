@@ -150,7 +150,7 @@ public final class Gateways {
      *
      * @param directory the data directory
      * @param given the operator's token floor
-     * @return that floor, or {@link Floor#NONE} if none was given and no fence can be missing
+     * @return that floor, or {@link Floor#NOTHING_LOST} if none was given and no fence can be missing
      * @throws AssemblyException INVALID if the journal's directory is unusable or holds something else
      */
     static Floor floorOf(final Configuration configuration, final Path directory, final Floor given) {
@@ -163,7 +163,7 @@ public final class Gateways {
         }
         try {
             final boolean mayHaveHadJournal = Files.notExists(journal) || new JournalDirectory(journal).holdsJournal();
-            return mayHaveHadJournal || given.isTold() ? given : Floor.NONE;
+            return mayHaveHadJournal || given.isGiven() ? given : Floor.NOTHING_LOST;
         } catch (final JournalForeignException foreign) {
             throw new AssemblyException(FailureKind.INVALID, foreign.getMessage());
         } catch (final UncheckedIOException unusable) {

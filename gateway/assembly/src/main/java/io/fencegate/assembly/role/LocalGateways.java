@@ -91,7 +91,7 @@ public final class LocalGateways {
         for (int index = 0; index < count; index++) {
             final Path own = PartitionDirectories.of(directory, index);
             // Each partition is validated on its own, so a lost directory would otherwise look like a new one.
-            if (!isNew && Files.notExists(own) && !floor.isTold() && !replaces) {
+            if (!isNew && Files.notExists(own) && !floor.isGiven() && !replaces) {
                 throw new AssemblyException(
                         FailureKind.INVALID,
                         "a partition's directory is missing, and with it its fences: dir=" + own

@@ -216,7 +216,7 @@ public final class Pinning {
     }
 
     private boolean isEventLoop(final Task task) {
-        return members == null ? task.name().equals(Threading.LINE) : members.isEventLoop(task);
+        return members == null ? task.name().equals(Threading.EVENT_LOOP) : members.isEventLoop(task);
     }
 
     private List<Integer> eventLoopIds() {

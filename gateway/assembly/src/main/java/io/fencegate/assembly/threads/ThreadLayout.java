@@ -57,7 +57,7 @@ public final class ThreadLayout {
     }
 
     private static Threading idling(final Threading threading, final ThreadsIdle idle) {
-        return idle == ThreadsIdle.WAKE ? threading.withWakeUps() : threading.withLine(idle::newStrategy);
+        return idle == ThreadsIdle.WAKE ? threading.withWakeUps() : threading.withEventLoop(idle::newStrategy);
     }
 
     /**
@@ -89,7 +89,7 @@ public final class ThreadLayout {
                 Settings.THREADS_CORES,
                 Threading.NAMES,
                 configuration.get(Settings.THREADS_IDLE) == ThreadsIdle.SPIN
-                        ? Map.of(Threading.LINE, "threads.idle=spin")
+                        ? Map.of(Threading.EVENT_LOOP, "threads.idle=spin")
                         : Map.of(),
                 processors);
     }

@@ -151,7 +151,7 @@ class PreparationTest {
         assertTrue(init(restored).isRegistered());
         assertFails(FailureKind.REFUSED, "TAKEN", () -> init(original));
 
-        JournalImport.run(restored.journal(), imported.journalConfig(imported.journal()), Floor.UNTOLD);
+        JournalImport.run(restored.journal(), imported.journalConfig(imported.journal()), Floor.NOT_GIVEN);
         assertEquals(9, JournalIdentity.of(imported.journal()).floor());
         assertFails(FailureKind.REFUSED, "run fencegate init there first", () -> init(member("d", 0)));
         assertTrue(init(imported).isRegistered());
@@ -166,7 +166,7 @@ class PreparationTest {
         final Site restored = single("b");
         init(first);
         JournalBackup.run(first.journal(), root.resolve("backups"), step -> {});
-        JournalImport.run(first.journal(), old.journalConfig(old.journal()), Floor.UNTOLD);
+        JournalImport.run(first.journal(), old.journalConfig(old.journal()), Floor.NOT_GIVEN);
         assertTrue(init(old).isRegistered());
         JournalRestore.prepare(root.resolve("backups"), restored.journalConfig(restored.journal()))
                 .run(new Floor(9), step -> {});
@@ -175,7 +175,7 @@ class PreparationTest {
 
         // A journal that was copied from another member lacks this file.
         final Site moved = member("new", 1, "gateway.members=x:1100,y:1100,z:1100");
-        JournalImport.run(restored.journal(), moved.journalConfig(moved.journal()), Floor.UNTOLD);
+        JournalImport.run(restored.journal(), moved.journalConfig(moved.journal()), Floor.NOT_GIVEN);
         Files.delete(moved.journal().resolve("declared.floor"));
         assertTrue(init(moved).isRegistered());
         assertFails(FailureKind.REFUSED, "was replaced", () -> init(old));
@@ -194,7 +194,7 @@ class PreparationTest {
     void aJournalThatWasNeverRegisteredIsAdoptedAndItsLossIsNotTakenForAFirstStart() {
         registry.onGap();
         final Site site = single("a");
-        JournalIdentity.declare(site.journalConfig(site.journal()), Floor.NONE);
+        JournalIdentity.declare(site.journalConfig(site.journal()), Floor.NOTHING_LOST);
 
         assertFails(FailureKind.REFUSED, "UNPROVEN", () -> init(single("b")));
         assertEquals(State.EMPTY, init(member("c", 0)).state());
@@ -212,7 +212,7 @@ class PreparationTest {
 
         final Site wiped = member("a2", 0);
         assertEquals(State.EMPTY, init(wiped).state());
-        assertEquals(Floor.UNTOLD, preparation(wiped).beforeStart(Floor.NONE));
+        assertEquals(Floor.NOT_GIVEN, preparation(wiped).beforeStart(Floor.NOTHING_LOST));
         assertEquals(List.of(), List.of(wiped.journal().getParent().toFile().list()));
         assertFails(FailureKind.REFUSED, "TAKEN", () -> init(member("x", 0, "gateway.members=x:1100,y:1100,z:1100")));
         assertEquals(State.CREATED, init(wiped, 9).state());
@@ -242,17 +242,17 @@ class PreparationTest {
     @Test
     void aStartWithAFloorRegistersTheJournalThatItWillCreateIfItCan() {
         final Site site = single("a");
-        assertEquals(Floor.NONE, preparation(site).beforeStart(Floor.NONE));
-        JournalIdentity.declare(site.journalConfig(site.journal()), Floor.NONE);
+        assertEquals(Floor.NOTHING_LOST, preparation(site).beforeStart(Floor.NOTHING_LOST));
+        JournalIdentity.declare(site.journalConfig(site.journal()), Floor.NOTHING_LOST);
         assertEquals(
                 JournalIdentity.of(site.journal()).journalId(),
                 registry.entries().get(0).journalId());
 
-        assertFails(FailureKind.REFUSED, "TAKEN", () -> preparation(single("b")).beforeStart(Floor.NONE));
+        assertFails(FailureKind.REFUSED, "TAKEN", () -> preparation(single("b")).beforeStart(Floor.NOTHING_LOST));
         assertFails(
                 FailureKind.REFUSED,
                 "OVERLAP",
-                () -> preparation(single("b", "gateway.partition=0/2")).beforeStart(Floor.NONE));
+                () -> preparation(single("b", "gateway.partition=0/2")).beforeStart(Floor.NOTHING_LOST));
 
         link = Link.DOWN;
         final Site replacement = single("b");

@@ -63,7 +63,7 @@ class PreparedJournalTest implements Registry {
     @Test
     void itIsKeptUntilTheClusterHasServed() {
         assertEquals(State.EXISTING, init());
-        assertEquals(Floor.UNTOLD, start(Floor.UNTOLD));
+        assertEquals(Floor.NOT_GIVEN, start(Floor.NOT_GIVEN));
 
         assertTrue(Files.exists(prepared));
     }
@@ -81,7 +81,7 @@ class PreparedJournalTest implements Registry {
     void aStartDropsItAfterARollbackAndCreatesNoOther(final boolean hasFloor0) {
         serve(50);
 
-        assertEquals(Floor.UNTOLD, start(hasFloor0 ? Floor.NONE : Floor.UNTOLD));
+        assertEquals(Floor.NOT_GIVEN, start(hasFloor0 ? Floor.NOTHING_LOST : Floor.NOT_GIVEN));
         assertFalse(Files.exists(prepared));
     }
 
@@ -89,13 +89,13 @@ class PreparedJournalTest implements Registry {
     @CsvSource({"0, false", "50, true"})
     void aMemberThatHasStartedButNeverReportedMustHaveTheReportedFences(final long fence, final boolean isRolledBack)
             throws IOException {
-        start(Floor.UNTOLD);
+        start(Floor.NOT_GIVEN);
         Files.move(prepared, site.journal());
         JournalRole.memberOf(1).store(site.journal());
         Files.createDirectory(site.partitionHome().resolve("cluster"));
         serve(fence);
 
-        start(Floor.UNTOLD);
+        start(Floor.NOT_GIVEN);
 
         assertEquals(isRolledBack, GatewayMember.isRolledBack(site.partitionHome()));
         assertEquals(Intent.RESEED, site.checkIns().read().intent());
@@ -109,7 +109,7 @@ class PreparedJournalTest implements Registry {
 
     private State init() {
         return new Preparation(site, this, new RegistryCheck(site, this, WAIT, notice -> {}), notice -> {})
-                .run(Floor.UNTOLD, WAIT)
+                .run(Floor.NOT_GIVEN, WAIT)
                 .state();
     }
 

@@ -128,7 +128,7 @@ class ReplacementTest {
         serve();
         final Site site = single("new", Starter.GATEWAY);
 
-        assertTrue(init(site).replace(Floor.UNTOLD, WAIT).isRegistered());
+        assertTrue(init(site).replace(Floor.NOT_GIVEN, WAIT).isRegistered());
 
         assertServesAboveLateFence(site);
     }
@@ -138,10 +138,10 @@ class ReplacementTest {
         serve();
         final Site site = restored("new");
         sequencer.killNextCaller();
-        assertThrows(Killed.class, () -> init(site).run(Floor.UNTOLD, WAIT));
+        assertThrows(Killed.class, () -> init(site).run(Floor.NOT_GIVEN, WAIT));
 
-        assertFails(FailureKind.REFUSED, "FLOOR_TOO_LOW", () -> start(Floor.UNTOLD, false, site));
-        assertTrue(init(site).run(Floor.UNTOLD, WAIT).isRegistered());
+        assertFails(FailureKind.REFUSED, "FLOOR_TOO_LOW", () -> start(Floor.NOT_GIVEN, false, site));
+        assertTrue(init(site).run(Floor.NOT_GIVEN, WAIT).isRegistered());
 
         assertServesAboveLateFence(site);
     }
@@ -167,21 +167,21 @@ class ReplacementTest {
         sequencer.afterChange = () -> {
             throw new AssemblyException(FailureKind.UNREACHABLE, "no response");
         };
-        assertFails(FailureKind.UNREACHABLE, "unfinished", () -> init(site).run(Floor.UNTOLD, WAIT));
+        assertFails(FailureKind.UNREACHABLE, "unfinished", () -> init(site).run(Floor.NOT_GIVEN, WAIT));
 
-        assertTrue(start(Floor.UNTOLD, false, single("new", Starter.UP)).token() > LATE_FENCE);
+        assertTrue(start(Floor.NOT_GIVEN, false, single("new", Starter.UP)).token() > LATE_FENCE);
     }
 
     @Test
     void aServerThatHasCheckedInWaitsUntilARebuiltSequencerHasCheckIns() {
         final Site site = single("a", Starter.GATEWAY);
-        JournalIdentity.declare(site.journalConfig(site.journal()), Floor.NONE);
+        JournalIdentity.declare(site.journalConfig(site.journal()), Floor.NOTHING_LOST);
         final long journalId = JournalIdentity.of(site.journal()).journalId();
         site.checkIns().update(state -> new CheckInState(journalId, 0, 0, STAMP, Stamp.NONE, 500, Intent.NONE, null));
         sequencer.requestsBelowLevel = 1;
 
         final RegistryCheck.Finding finding =
-                check(site).compare(site.server(Floor.UNTOLD).orElseThrow(), Intent.NONE, true);
+                check(site).compare(site.server(Floor.NOT_GIVEN).orElseThrow(), Intent.NONE, true);
 
         assertNotNull(finding.standing(), "the start went on without the registry");
     }
@@ -191,16 +191,16 @@ class ReplacementTest {
         final Site site = single("a", Starter.UP);
         Files.createDirectories(site.journal());
 
-        assertTrue(start(Floor.NONE, true, site).token() > 0);
+        assertTrue(start(Floor.NOTHING_LOST, true, site).token() > 0);
     }
 
     @Test
     void upReplacesAJournalWithADamagedCeilingWithANewFloor() throws IOException {
         final Site site = single("a", Starter.UP);
-        init(site).run(Floor.UNTOLD, WAIT);
+        init(site).run(Floor.NOT_GIVEN, WAIT);
         Files.writeString(new JournalDirectory(site.journal()).ceiling(), "damaged");
 
-        assertTrue(start(Floor.UNTOLD, true, site).token() > 0);
+        assertTrue(start(Floor.NOT_GIVEN, true, site).token() > 0);
     }
 
     @Test
@@ -229,17 +229,17 @@ class ReplacementTest {
         serve();
         final Site site = restored("new");
 
-        assertFails(FailureKind.REFUSED, "UNREGISTERED", () -> start(Floor.UNTOLD, false, site));
+        assertFails(FailureKind.REFUSED, "UNREGISTERED", () -> start(Floor.NOT_GIVEN, false, site));
     }
 
     @Test
     void anUnrelatedGatewayStaysOutOfTheRegistryAfterAStartWithFloorZero() {
         serve();
         final Site site = single("other", Starter.GATEWAY);
-        JournalIdentity.declare(site.journalConfig(site.journal()), Floor.NONE);
+        JournalIdentity.declare(site.journalConfig(site.journal()), Floor.NOTHING_LOST);
         site.checkIns().update(state -> state.with(Intent.INDEPENDENT));
 
-        assertEquals(Floor.NONE, start(Floor.NONE, false, site));
+        assertEquals(Floor.NOTHING_LOST, start(Floor.NOTHING_LOST, false, site));
 
         assertEquals(Intent.INDEPENDENT, site.checkIns().read().intent());
     }
@@ -249,15 +249,15 @@ class ReplacementTest {
         final Floor bound = new Floor(BoundFloor.above(0, 7));
         sequencer.registry.restore(new JournalEntry(Partition.WHOLE, 1, bound.token(), 0, ""));
         final Site site = site("other", OptionalInt.empty(), Starter.GATEWAY, "seal.key.file=" + root.resolve("key"));
-        JournalIdentity.declare(site.journalConfig(site.journal()), Floor.NONE);
+        JournalIdentity.declare(site.journalConfig(site.journal()), Floor.NOTHING_LOST);
         site.checkIns().update(state -> state.with(Intent.INDEPENDENT));
 
-        assertFails(FailureKind.REFUSED, "--floor " + bound.token(), () -> start(Floor.UNTOLD, false, site));
-        assertEquals(Floor.UNTOLD, start(Floor.UNTOLD, false, single("other", Starter.GATEWAY)));
+        assertFails(FailureKind.REFUSED, "--floor " + bound.token(), () -> start(Floor.NOT_GIVEN, false, site));
+        assertEquals(Floor.NOT_GIVEN, start(Floor.NOT_GIVEN, false, single("other", Starter.GATEWAY)));
 
         JournalIdentity.declare(site.journalConfig(site.journal()), start(bound, false, site));
         assertEquals(bound.token(), JournalIdentity.declaredFloor(site.journal()));
-        assertEquals(Floor.UNTOLD, start(Floor.UNTOLD, false, site));
+        assertEquals(Floor.NOT_GIVEN, start(Floor.NOT_GIVEN, false, site));
     }
 
     @Test
@@ -265,25 +265,26 @@ class ReplacementTest {
         sequencer.isSealedByEarlierRelease = true;
         final Site site = single("new", Starter.GATEWAY);
 
-        assertFails(FailureKind.REFUSED, "earlier release", () -> init(site).replace(Floor.UNTOLD, WAIT));
+        assertFails(FailureKind.REFUSED, "earlier release", () -> init(site).replace(Floor.NOT_GIVEN, WAIT));
         assertFalse(site.stored().exists());
 
         sequencer.registry.restore(new JournalEntry(Partition.WHOLE, 1, 0, 0, ""));
-        assertTrue(init(site).replace(Floor.UNTOLD, WAIT).isRegistered());
+        assertTrue(init(site).replace(Floor.NOT_GIVEN, WAIT).isRegistered());
     }
 
     @Test
     void floorZeroDoesNotAdmitAnEarlierStateThatLacksReportedRecords() {
         final Site site = single("old", Starter.GATEWAY);
-        init(site).run(Floor.UNTOLD, WAIT);
+        init(site).run(Floor.NOT_GIVEN, WAIT);
         final long position = site.stored().extent().position();
         final Stamp later = new Stamp(2, 2);
         report(site, Stamp.NONE, STAMP, position);
-        assertEquals(Floor.NONE, start(Floor.NONE, false, site));
+        assertEquals(Floor.NOTHING_LOST, start(Floor.NOTHING_LOST, false, site));
 
         report(site, STAMP, later, position + 1);
 
-        final AssemblyException refused = assertThrows(AssemblyException.class, () -> start(Floor.NONE, false, site));
+        final AssemblyException refused =
+                assertThrows(AssemblyException.class, () -> start(Floor.NOTHING_LOST, false, site));
         assertTrue(refused.getMessage().startsWith("ROLLED_BACK"), refused.getMessage());
     }
 
@@ -301,13 +302,13 @@ class ReplacementTest {
                 () -> "floor=" + site.stored().storedFloor());
         assertEquals(site.stored().storedFloor(), sequencer.registered().floor());
         assertFalse(site.stored().needsHigherFloor());
-        assertEquals(Floor.UNTOLD, start(Floor.UNTOLD, false, site));
+        assertEquals(Floor.NOT_GIVEN, start(Floor.NOT_GIVEN, false, site));
     }
 
     /** Registers a gateway that has just reported fence 50. */
     private void serve() {
         final Site old = single("old", Starter.GATEWAY);
-        init(old).run(Floor.UNTOLD, WAIT);
+        init(old).run(Floor.NOT_GIVEN, WAIT);
         sequencer.checkIn(
                 new CheckIn(
                         CheckIn.Kind.REPORT,

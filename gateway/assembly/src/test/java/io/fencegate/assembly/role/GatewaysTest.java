@@ -49,18 +49,18 @@ class GatewaysTest {
                 List.of(new Source(
                         "test",
                         isElsewhere ? Map.of(Settings.JOURNAL_DIRECTORY.name(), journal.toString()) : Map.of())));
-        final Supplier<Floor> floor = () -> Gateways.floorOf(configuration, system, Floor.UNTOLD);
+        final Supplier<Floor> floor = () -> Gateways.floorOf(configuration, system, Floor.NOT_GIVEN);
 
-        assertEquals(Floor.NONE, floor.get(), "a new system");
+        assertEquals(Floor.NOTHING_LOST, floor.get(), "a new system");
         assertTrue(Files.isDirectory(journal));
         Files.createDirectory(system.resolve("sequencer"));
-        assertEquals(Floor.NONE, floor.get(), "its first start ended before there was a journal");
+        assertEquals(Floor.NOTHING_LOST, floor.get(), "its first start ended before there was a journal");
         Files.delete(journal);
-        assertEquals(Floor.UNTOLD, floor.get(), "its folder is gone");
+        assertEquals(Floor.NOT_GIVEN, floor.get(), "its folder is gone");
         Files.createDirectory(journal);
         DataDirectory.markJournal(system);
         DataDirectory.markJournal(system);
-        assertEquals(Floor.UNTOLD, floor.get(), "its folder is empty, as where no volume is mounted");
+        assertEquals(Floor.NOT_GIVEN, floor.get(), "its folder is empty, as where no volume is mounted");
         assertEquals(new Floor(7), Gateways.floorOf(configuration, system, new Floor(7)));
     }
 
@@ -69,8 +69,8 @@ class GatewaysTest {
         Files.createDirectories(directory.resolve("sequencer"));
         Files.createFile(Files.createDirectory(directory.resolve("journal")).resolve("letter.txt"));
         final Configuration configuration = Configuration.of(Settings.all(), List.of());
-        final AssemblyException refused =
-                assertThrows(AssemblyException.class, () -> Gateways.floorOf(configuration, directory, Floor.UNTOLD));
+        final AssemblyException refused = assertThrows(
+                AssemblyException.class, () -> Gateways.floorOf(configuration, directory, Floor.NOT_GIVEN));
         assertEquals(FailureKind.INVALID, refused.kind());
         assertTrue(refused.getMessage().contains("letter.txt"), refused.getMessage());
     }

@@ -99,7 +99,7 @@ class MemberPinningTest {
                 .withGateway(GatewayConfig.of("replaced", new JournalConfig(directory, 1 << 20, 0, 64 << 10))
                         .withFences(new FenceLimits(16, 1024, 1024)))
                 .withTimings(new ClusterTimings(100, 3000, 750, 6000, 10_000))
-                .withFloor(Floor.NONE);
+                .withFloor(Floor.NOTHING_LOST);
     }
 
     private static long write(final List<MemberAddress> addresses) {

@@ -127,8 +127,8 @@ class ThreadLayoutTest {
 
         final Threading threading = ThreadLayout.of(pinned, cores(4));
 
-        assertInstanceOf(BusySpinIdleStrategy.class, threading.line().get());
-        assertEquals(core(0), affinityOf(threading, Threading.LINE));
+        assertInstanceOf(BusySpinIdleStrategy.class, threading.eventLoop().get());
+        assertEquals(core(0), affinityOf(threading, Threading.EVENT_LOOP));
         assertEquals(Affinity.getAffinity(), affinityOf(threading, "gate-admission"));
     }
 
@@ -140,7 +140,7 @@ class ThreadLayoutTest {
         final Threading threading = ThreadLayout.of(
                 configured(Map.of("threads.mode", "dedicated", "threads.cores", cores)), cores(Math.max(4, last + 1)));
 
-        assertEquals(core(0), affinityOf(threading, Threading.LINE));
+        assertEquals(core(0), affinityOf(threading, Threading.EVENT_LOOP));
         for (final String name : Threading.NAMES.subList(1, Threading.NAMES.size())) {
             assertEquals(core(last), affinityOf(threading, name), name);
         }

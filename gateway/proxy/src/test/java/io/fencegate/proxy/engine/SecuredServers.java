@@ -61,7 +61,7 @@ public final class SecuredServers implements AutoCloseable {
     public SecuredServers(
             final Path directory, final int partitions, final Credentials atSequencer, final Credentials atGateway)
             throws IOException {
-        this(directory, partitions, atSequencer, atGateway, Floor.NONE, 0);
+        this(directory, partitions, atSequencer, atGateway, Floor.NOTHING_LOST, 0);
     }
 
     /** The gateway expects the sequencer to know a bound floor, but leaves its registration to the test. */
@@ -137,7 +137,7 @@ public final class SecuredServers implements AutoCloseable {
     }
 
     long responses(final Verdict verdict) {
-        return gateway.counters().answers(verdict);
+        return gateway.counters().responses(verdict);
     }
 
     public void stopSequencer() {

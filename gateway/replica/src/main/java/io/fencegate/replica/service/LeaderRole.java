@@ -127,7 +127,7 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
     void resign() {
         if (isServing) {
             isServing = false;
-            replica.agents().line().standBy();
+            replica.agents().eventLoop().standBy();
             progress.accept("is no longer the leader: term=" + term);
         }
         leadership = null;
@@ -197,7 +197,7 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
         if (replica.journal().isRetired()) {
             isRetirementConfirmed |= leadership.acknowledgedBarrier() > 0;
         } else if (!isServing && leadership.acknowledgedBarrier() > 0) {
-            replica.agents().line().lead(leadership.rules());
+            replica.agents().eventLoop().lead(leadership.rules());
             isServing = true;
             progress.accept("is the leader: term=" + term + " position=" + acknowledgedPosition);
         }
@@ -221,6 +221,6 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
             return 0;
         }
         inquiryBarrier = 0;
-        return inquiry.answer(replica.state().fences(), replica.state().position());
+        return inquiry.complete(replica.state().fences(), replica.state().position());
     }
 }

@@ -76,8 +76,8 @@ final class Replica implements AutoCloseable {
 
         agents.connect();
         applyLimits();
-        agents.line().measure(fences.usage(), config.scope());
-        agents.line().standBy();
+        agents.eventLoop().measure(fences.usage(), config.scope());
+        agents.eventLoop().standBy();
         agents.startBackground(journal, memberJournal.toSync(), bounds);
         context.disk().watch(journal);
         agents.runPeriodically(context.disk(), DiskWatch.INTERVAL_MS, context.disk()::isNeeded);
@@ -107,12 +107,12 @@ final class Replica implements AutoCloseable {
                 journal.identity(),
                 journal.generation(),
                 config.fences().payloadLengthMax(),
-                config.sessions().answersPendingMax());
+                config.sessions().responsesPendingMax());
         return new Leadership(
                 state,
                 leaderMemory,
                 new Leadership.Settings(agents.sealer(), config.sessions(), config.scope()),
-                agents.line().responses(info, journal.reader(), fences),
+                agents.eventLoop().responses(info, journal.reader(), fences),
                 agents.counters(),
                 context.quorum()::isLowOnSpace,
                 context.quorum()::spareLength);
@@ -149,8 +149,8 @@ final class Replica implements AutoCloseable {
     }
 
     private void closeEventLoop() {
-        if (agents.line() != null) {
-            agents.line().onClose();
+        if (agents.eventLoop() != null) {
+            agents.eventLoop().onClose();
         }
     }
 

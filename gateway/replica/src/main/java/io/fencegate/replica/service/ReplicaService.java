@@ -162,7 +162,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         }
         server.offer(replica.journal(), start.partition(), leader);
         peersFile.write(members);
-        eventLoop = replica.agents().line();
+        eventLoop = replica.agents().eventLoop();
         hasOpened = true;
         isOpen = true;
     }

@@ -71,7 +71,7 @@ public final class JournalSeeding implements AutoCloseable {
     /**
      * The options of a member's start.
      *
-     * @param floor the token floor of a new journal, or {@link Floor#UNTOLD} if none may be created
+     * @param floor the token floor of a new journal, or {@link Floor#NOT_GIVEN} if none may be created
      * @param partition that the member is set to
      * @param journalDefect what the member's previous run found wrong with its journal, or null
      */
@@ -286,7 +286,7 @@ public final class JournalSeeding implements AutoCloseable {
         }
         final Path temporary = JournalDirectory.fresh(files.journal());
         FileTree.deleteUnchecked(temporary);
-        if (!start.floor().isTold()) {
+        if (!start.floor().isGiven()) {
             throw new UnfitMemberException("no member has a journal, so fences may have been lost. If this cluster is"
                     + " new, run fencegate init for member 0, or start it once with --floor 0. Otherwise import a"
                     + " journal, or run fencegate init for member 0, or fencegate up, once with --replace");

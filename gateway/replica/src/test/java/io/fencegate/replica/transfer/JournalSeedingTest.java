@@ -47,12 +47,12 @@ class JournalSeedingTest implements RecoveryHandler {
         final Path prepared = create("journal.init");
         JournalRole.IMPORTED.store(create("journal"));
 
-        open(Floor.UNTOLD).close();
+        open(Floor.NOT_GIVEN).close();
         assertFalse(Files.exists(prepared));
     }
 
     private Path create(final String name) {
-        JournalIdentity.declare(configOf(name), Floor.NONE);
+        JournalIdentity.declare(configOf(name), Floor.NOTHING_LOST);
         return member.resolve(name);
     }
 

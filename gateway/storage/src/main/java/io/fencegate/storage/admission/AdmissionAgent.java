@@ -269,7 +269,7 @@ public final class AdmissionAgent implements Agent {
     private PendingClient startAdmission(final ClientGroup group, final Image image) {
         final String channel = endpoints.responsesChannel(isIpc(image), image.correlationId())
                 + Endpoints.localMtuOption(image.sourceIdentity());
-        return new PendingClient(aeron, group, image, channel, clock.nanoTime() + limits.answerTimeoutNs(), logins);
+        return new PendingClient(aeron, group, image, channel, clock.nanoTime() + limits.responseTimeoutNs(), logins);
     }
 
     private static boolean isIpc(final Image requests) {
@@ -306,7 +306,7 @@ public final class AdmissionAgent implements Agent {
             refused.abandon();
             refused.group().releaseSlot();
         } else {
-            closer.add(refused.responses(), refused.readPosition(), refused.group(), limits.answerTimeoutNs(), nowNs);
+            closer.add(refused.responses(), refused.readPosition(), refused.group(), limits.responseTimeoutNs(), nowNs);
         }
     }
 
@@ -324,7 +324,7 @@ public final class AdmissionAgent implements Agent {
                 channel.responses().close();
             } else {
                 // A client whose responses were blocked has already used up the timeout.
-                final long timeoutNs = channel.end() == SessionEnd.ANSWERS_BLOCKED ? 0 : limits.answerTimeoutNs();
+                final long timeoutNs = channel.end() == SessionEnd.RESPONSES_BLOCKED ? 0 : limits.responseTimeoutNs();
                 closer.add(channel.responses(), channel.read(), group, timeoutNs, clock.nanoTime());
                 reject(channel.requests(), channel.end().name());
             }

@@ -3,15 +3,15 @@ package io.fencegate.storage.admission;
 import io.aeron.Aeron;
 
 /**
- * Public API: the endpoints on which a gateway accepts clients.
+ * The endpoints on which a gateway accepts clients.
  *
  * <p>Immutable.
  *
  * @param isIpc whether local clients may connect over shared memory
  * @param udpRequests the {@code host:port} that receives requests, or null to disable UDP
- * @param udpAnswers the {@code host:port} of the response channel's control endpoint, or null to disable UDP
+ * @param udpResponses the {@code host:port} of the response channel's control endpoint, or null to disable UDP
  */
-public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
+public record Endpoints(boolean isIpc, String udpRequests, String udpResponses) {
     /** The Aeron channel for session and replay requests over shared memory. */
     public static final String IPC_REQUESTS = "aeron:ipc";
 
@@ -31,24 +31,24 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
      *
      * @param isIpc whether local clients may connect over shared memory
      * @param udpRequests the {@code host:port} that receives requests, or null to disable UDP
-     * @param udpAnswers the {@code host:port} of the response channel's control endpoint, or null to disable UDP
+     * @param udpResponses the {@code host:port} of the response channel's control endpoint, or null to disable UDP
      * @throws IllegalArgumentException if no transport is enabled, only one UDP endpoint is set, both are equal, or one
      *     is not {@code host:port}
      */
     public Endpoints {
-        if ((udpRequests == null) != (udpAnswers == null)) {
+        if ((udpRequests == null) != (udpResponses == null)) {
             throw new IllegalArgumentException("UDP needs both a request endpoint and a response endpoint: udpRequests="
-                    + udpRequests + " udpAnswers=" + udpAnswers);
+                    + udpRequests + " udpResponses=" + udpResponses);
         }
-        if (udpRequests != null && udpRequests.equals(udpAnswers)) {
+        if (udpRequests != null && udpRequests.equals(udpResponses)) {
             throw new IllegalArgumentException(
-                    "the UDP request and response endpoints must differ: udpRequests=udpAnswers=" + udpRequests);
+                    "the UDP request and response endpoints must differ: udpRequests=udpResponses=" + udpRequests);
         }
         if (!isIpc && udpRequests == null) {
             throw new IllegalArgumentException("no endpoint is configured: enable IPC or set the UDP endpoints");
         }
         checkEndpoint(udpRequests);
-        checkEndpoint(udpAnswers);
+        checkEndpoint(udpResponses);
     }
 
     /** {@return endpoints that accept only local clients, over shared memory} */
@@ -61,7 +61,7 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
     }
 
     /**
-     * Internal: checks whether the gateway pre-touches Aeron log buffers. It never does with UDP enabled, because
+     * Checks whether the gateway pre-touches Aeron log buffers. It never does with UDP enabled, because
      * remote clients choose the size of their buffers.
      *
      * @return true if Aeron is configured to pre-touch and UDP is disabled
@@ -84,7 +84,7 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
     String responsesChannel(final boolean isIpcClient, final long imageCorrelationId) {
         final String channel = isIpcClient
                 ? "aeron:ipc?control-mode=response"
-                : "aeron:udp?control-mode=response|control=" + udpAnswers;
+                : "aeron:udp?control-mode=response|control=" + udpResponses;
         return channel + RESPONSES_OPTIONS + imageCorrelationId;
     }
 

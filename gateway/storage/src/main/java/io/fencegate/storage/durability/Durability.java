@@ -1,7 +1,7 @@
 package io.fencegate.storage.durability;
 
 /**
- * Public API: the failures that an acknowledged write survives. At both levels, a raised fence, or a
+ * The failures that an acknowledged write survives. At both levels, a raised fence, or a
  * token ceiling above it, is synced to disk before the open is acknowledged.
  */
 public enum Durability {

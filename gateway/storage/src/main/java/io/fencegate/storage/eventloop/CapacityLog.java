@@ -24,7 +24,7 @@ final class CapacityLog {
 
     synchronized void poll() {
         final long nowNs = System.nanoTime();
-        final long refusals = counters.answers(Verdict.TABLE_FULL);
+        final long refusals = counters.responses(Verdict.TABLE_FULL);
         if (refusals > refusalsLogged && nowNs - nextRefusalNs >= 0) {
             nextRefusalNs = nowNs + TimeUnit.MINUTES.toNanos(1);
             log("the fence table is full, and has refused " + (refusals - refusalsLogged) + " new names");

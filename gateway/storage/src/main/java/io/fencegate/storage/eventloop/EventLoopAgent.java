@@ -99,22 +99,6 @@ public final class EventLoopAgent implements Agent {
         relayed = new RelayedSessions(dutyCycle, decoder, target);
     }
 
-    /**
-     * Creates an event loop with the two parts of {@code errands}.
-     *
-     * @deprecated pass the {@link ResourceInquiry} and the {@link OlderRecords} to the other constructor
-     */
-    @Deprecated
-    public EventLoopAgent(
-            final SessionLimits limits,
-            final Handover handover,
-            final Errands errands,
-            final GatewayCounters counters,
-            final NanoClock clock,
-            final EpochClock epochClock) {
-        this(limits, handover, errands.inquiry(), errands.older(), counters, clock, epochClock);
-    }
-
     /** Publishes a table's use in the counters from now on. Any thread may call this, once it no longer changes the table. */
     public void measure(final FenceUsage tableUsage, final GatewayScope scope) {
         isReclaiming = scope.issuer().kind() != Issuer.Kind.COUNTER;
@@ -259,7 +243,7 @@ public final class EventLoopAgent implements Agent {
                 recovered.durability() == Durability.DISK,
                 recovered.scope());
         final GatewayFacts info = new GatewayFacts(
-                journal.identity(), journal.generation(), recovered.payloadLengthMax(), limits.answersPendingMax());
+                journal.identity(), journal.generation(), recovered.payloadLengthMax(), limits.responsesPendingMax());
         return new ServingRules(context, limits, responses(info, journal.reader(), recovered.fences()), counters);
     }
 
@@ -268,7 +252,7 @@ public final class EventLoopAgent implements Agent {
             return 0;
         }
         final Served recovered = recoveredState.getPlain();
-        return inquiry.answer(recovered.fences(), recovered.journal().position());
+        return inquiry.complete(recovered.fences(), recovered.journal().position());
     }
 
     private int admitClient() {

@@ -1,6 +1,6 @@
 package io.fencegate.storage.eventloop;
 
-/** Public API: the state of a gateway's event loop, as published in its {@code state} counter. */
+/** The state of a gateway's event loop, as published in its {@code state} counter. */
 public enum EventLoopState {
     /** The journal is being recovered. Requests are refused with {@code RECOVERING}. */
     RECOVERING(1),

@@ -38,7 +38,7 @@ public enum GatewayCounter {
     JOURNAL_RESERVE(5109, "journalReserve", false, "bytes left for writes in the allocated segments"),
 
     /** Responses, with one counter per verdict. */
-    ANSWERS(5110, "answers", Verdict.values()),
+    RESPONSES(5110, "answers", Verdict.values()),
 
     /** Bytes of the payloads that were accepted. */
     PAYLOAD_BYTES(5111, "payloadBytes", true, "total payload bytes of accepted writes"),

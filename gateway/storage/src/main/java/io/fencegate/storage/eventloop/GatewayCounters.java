@@ -44,7 +44,7 @@ public final class GatewayCounters implements CheckpointCounters, EventLoopCount
                 countersByVerdict.put(counter, byVerdict(counter, source));
             }
         }
-        responses = countersByVerdict.get(GatewayCounter.ANSWERS);
+        responses = countersByVerdict.get(GatewayCounter.RESPONSES);
         payloadBytes = counters.get(GatewayCounter.PAYLOAD_BYTES);
         cycleLongest = counters.get(GatewayCounter.TURN_LONGEST);
         writeTimes = new WriteTimes(source);
@@ -64,11 +64,11 @@ public final class GatewayCounters implements CheckpointCounters, EventLoopCount
     }
 
     /** Returns the number of responses with this verdict since the start. */
-    public long answers(final Verdict verdict) {
-        return get(GatewayCounter.ANSWERS, verdict);
+    public long responses(final Verdict verdict) {
+        return get(GatewayCounter.RESPONSES, verdict);
     }
 
-    /** Like {@link #answers} for accepted opens, but cheap enough for each duty cycle. The event loop's thread. */
+    /** Like {@link #responses(Verdict)} for accepted opens, but cheap enough for each duty cycle. The event loop's thread. */
     long opens() {
         return responses[Verdict.OPENED.code()].getPlain();
     }

@@ -7,6 +7,6 @@ package io.fencegate.storage.eventloop;
  *     restored
  * @param generation the journal's generation
  * @param payloadLengthMax the maximum payload length in bytes
- * @param answersPendingMax the maximum number of pending responses per session
+ * @param responsesPendingMax the maximum number of pending responses per session
  */
-public record GatewayFacts(long journalId, long generation, int payloadLengthMax, int answersPendingMax) {}
+public record GatewayFacts(long journalId, long generation, int payloadLengthMax, int responsesPendingMax) {}

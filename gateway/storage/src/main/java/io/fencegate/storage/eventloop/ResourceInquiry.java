@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A lookup in the fence table, which only the event loop may read, on behalf of the replay agent. One lookup is in
  * progress at a time. Methods are for the replay agent unless they say otherwise.
  * <pre>
- *   FREE --ask--> REQUESTED --answer--> COMPLETED --done--> FREE
+ *   FREE --ask--> REQUESTED --complete--> COMPLETED --done--> FREE
  *      replay agent        event loop          replay agent
  * </pre>
  *
@@ -39,7 +39,7 @@ public final class ResourceInquiry {
      * progress.
      */
     public boolean ask(final DirectBuffer buffer, final int length) {
-        if (isAbandoned && isAnswered()) {
+        if (isAbandoned && isCompleted()) {
             done();
         }
         if (state.get() != FREE) {
@@ -57,7 +57,7 @@ public final class ResourceInquiry {
      * @param positionLast the position of the journal's last record
      * @return the work count
      */
-    public int answer(final FenceTable fences, final long positionLast) {
+    public int complete(final FenceTable fences, final long positionLast) {
         if (state.getAcquire() != REQUESTED) {
             return 0;
         }
@@ -75,13 +75,13 @@ public final class ResourceInquiry {
         return 1;
     }
 
-    /** Returns whether a lookup is waiting for {@link #answer}. Event loop only. */
+    /** Returns whether a lookup is waiting for {@link #complete}. Event loop only. */
     public boolean isAsked() {
         return state.getAcquire() == REQUESTED;
     }
 
     /** Returns whether the result is available. It may be read only from then until {@link #done}. */
-    public boolean isAnswered() {
+    public boolean isCompleted() {
         return state.getAcquire() == COMPLETED;
     }
 

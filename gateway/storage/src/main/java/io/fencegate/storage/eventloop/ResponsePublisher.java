@@ -300,7 +300,7 @@ final class ResponsePublisher implements ResponseSink {
                 .journalId(info.journalId())
                 .generation(info.generation())
                 .payloadLengthMax(info.payloadLengthMax())
-                .answersPendingMax(info.answersPendingMax())
+                .answersPendingMax(info.responsesPendingMax())
                 .protocolVersion(session.protocolVersion());
         claim.commit();
         return Result.SENT;

@@ -314,7 +314,7 @@ public final class DutyCycle {
         if (!connection.session().isRelayed()) {
             counters.sessions(--directCount);
         }
-        if (reason == SessionEnd.ANSWERS_BLOCKED) {
+        if (reason == SessionEnd.RESPONSES_BLOCKED) {
             counters.countBlocked();
         }
         connection.onEnd(reason);

@@ -3,7 +3,7 @@ package io.fencegate.storage.recovery;
 import io.fencegate.core.fence.OffHeapFenceTable;
 
 /**
- * Public API: thrown at start-up when the journal's fences do not fit in the fence table. A start discards no fences,
+ * Thrown at start-up when the journal's fences do not fit in the fence table. A start discards no fences,
  * so raise the gateway's fence limits.
  */
 public final class FenceLimitsException extends RuntimeException {

@@ -3,7 +3,7 @@ package io.fencegate.storage.recovery;
 import io.fencegate.journal.recovery.Cut;
 
 /**
- * Public API: the result of a gateway's recovery at start-up.
+ * The result of a gateway's recovery at start-up.
  *
  * <p>Immutable.
  *

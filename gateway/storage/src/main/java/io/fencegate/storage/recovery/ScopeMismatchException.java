@@ -8,7 +8,7 @@ import io.fencegate.core.grant.ResourceName;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Public API: thrown at start-up when a journal belongs to another issuer or partition than the gateway's settings
+ * Thrown at start-up when a journal belongs to another issuer or partition than the gateway's settings
  * name.
  */
 public final class ScopeMismatchException extends IllegalArgumentException {
@@ -19,7 +19,7 @@ public final class ScopeMismatchException extends IllegalArgumentException {
     }
 
     /**
-     * Internal: checks recovered fences against the settings.
+     * Checks recovered fences against the settings.
      *
      * @param scope of the gateway
      * @param fences with their floor set
@@ -47,7 +47,7 @@ public final class ScopeMismatchException extends IllegalArgumentException {
     }
 
     /**
-     * Internal: reports a directory of another partition.
+     * Reports a directory of another partition.
      *
      * @param stored the directory's partition
      * @param configured the gateway's

@@ -1,7 +1,7 @@
 package io.fencegate.storage.recovery;
 
 /**
- * Public API: thrown at start-up when the journal contains sealed grants but no seal key is configured. Without a key
+ * Thrown at start-up when the journal contains sealed grants but no seal key is configured. Without a key
  * the gateway would accept forged tokens.
  */
 public final class SealKeyMissingException extends RuntimeException {

@@ -41,7 +41,7 @@ final class Barrier {
 
     int poll() {
         int work = 0;
-        if (started > passed && inquiry.isAnswered()) {
+        if (started > passed && inquiry.isCompleted()) {
             positionAppended = inquiry.position();
             inquiry.done();
             passed = started;

@@ -62,7 +62,7 @@ public final class Session {
         this.limits = limits;
         identity = new SessionIdentity(principal);
         this.prefix = prefix;
-        responses = new ResponseQueue(limits.answersPendingMax(), isRelayed);
+        responses = new ResponseQueue(limits.responsesPendingMax(), isRelayed);
         helloAwaitedNs = nowNs;
         activityNs = nowNs;
     }
@@ -125,12 +125,12 @@ public final class Session {
 
     /** Returns why the session must end now, or null. */
     public SessionEnd endDue(final long nowNs) {
-        if (blockedSinceNs != NOT_BLOCKED && nowNs - blockedSinceNs > limits.answerTimeoutNs()) {
-            return SessionEnd.ANSWERS_BLOCKED;
+        if (blockedSinceNs != NOT_BLOCKED && nowNs - blockedSinceNs > limits.responseTimeoutNs()) {
+            return SessionEnd.RESPONSES_BLOCKED;
         }
         switch (state) {
             case HELLO_AWAITED:
-                return nowNs - helloAwaitedNs > limits.answerTimeoutNs() ? SessionEnd.NO_HELLO : null;
+                return nowNs - helloAwaitedNs > limits.responseTimeoutNs() ? SessionEnd.NO_HELLO : null;
             case ACTIVE:
                 return silentNs(nowNs) > limits.sessionTimeoutNs() && responses.size() == 0 ? SessionEnd.SILENT : null;
             case LEAVING:

@@ -11,7 +11,7 @@ public enum SessionEnd {
     /** The client sent no {@code Hello} in time. */
     NO_HELLO,
     /** The client read no response within the response timeout. */
-    ANSWERS_BLOCKED,
+    RESPONSES_BLOCKED,
     /** The client sent a frame with an impossible length, so its stream cannot be read further. */
     FRAMES_BROKEN,
     /** The gateway has reached its session limit. */

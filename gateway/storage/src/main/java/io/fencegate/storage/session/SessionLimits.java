@@ -1,20 +1,24 @@
 package io.fencegate.storage.session;
 
 /**
- * Public API: the limits and timeouts of a gateway's client sessions.
+ * The limits and timeouts of a gateway's client sessions.
  *
  * <p>Immutable.
  *
  * @param sessionsMax the maximum number of concurrent sessions, 1 to 65,536
- * @param answersPendingMax the maximum number of pending responses per session, 1 to 65,536
+ * @param responsesPendingMax the maximum number of pending responses per session, 1 to 65,536
  * @param sessionTimeoutNs the time after which a silent session is closed, in nanoseconds; 100 ms to 24 h
- * @param answerTimeoutNs the time after which a session that sends no hello or reads no responses is closed, in
+ * @param responseTimeoutNs the time after which a session that sends no hello or reads no responses is closed, in
  *     nanoseconds; 100 ms to 24 h
  * @param refusalsPerSecond the refusals journaled per resource per second, 1 to 1,000; the limit across resources is
  *     {@value RefusalLimit#RESOURCES_PER_SECOND} times as high, and further refusals are only counted
  */
 public record SessionLimits(
-        int sessionsMax, int answersPendingMax, long sessionTimeoutNs, long answerTimeoutNs, int refusalsPerSecond) {
+        int sessionsMax,
+        int responsesPendingMax,
+        long sessionTimeoutNs,
+        long responseTimeoutNs,
+        int refusalsPerSecond) {
     /**
      * The defaults: 1,024 sessions, 256 pending responses, a 30 s session timeout, a 5 s response timeout and 8
      * refusals per second.
@@ -28,9 +32,9 @@ public record SessionLimits(
      * Creates the limits.
      *
      * @param sessionsMax the maximum number of concurrent sessions, 1 to 65,536
-     * @param answersPendingMax the maximum number of pending responses per session, 1 to 65,536
+     * @param responsesPendingMax the maximum number of pending responses per session, 1 to 65,536
      * @param sessionTimeoutNs the time after which a silent session is closed, in nanoseconds; 100 ms to 24 h
-     * @param answerTimeoutNs the time after which a session that sends no hello or reads no responses is closed, in
+     * @param responseTimeoutNs the time after which a session that sends no hello or reads no responses is closed, in
      *     nanoseconds; 100 ms to 24 h
      * @param refusalsPerSecond the refusals journaled per resource per second, 1 to 1,000; the limit across resources
      *     is {@value RefusalLimit#RESOURCES_PER_SECOND} times as high, and further refusals are only counted
@@ -38,9 +42,9 @@ public record SessionLimits(
      */
     public SessionLimits {
         check("sessionsMax", sessionsMax, 1, 1 << 16);
-        check("answersPendingMax", answersPendingMax, 1, 1 << 16);
+        check("responsesPendingMax", responsesPendingMax, 1, 1 << 16);
         check("sessionTimeoutNs", sessionTimeoutNs, TIMEOUT_MIN_NS, TIMEOUT_MAX_NS);
-        check("answerTimeoutNs", answerTimeoutNs, TIMEOUT_MIN_NS, TIMEOUT_MAX_NS);
+        check("responseTimeoutNs", responseTimeoutNs, TIMEOUT_MIN_NS, TIMEOUT_MAX_NS);
         check("refusalsPerSecond", refusalsPerSecond, 1, 1000);
     }
 
@@ -52,7 +56,7 @@ public record SessionLimits(
      * @throws IllegalArgumentException if a value is out of range
      */
     public SessionLimits withSessionsMax(final int count) {
-        return new SessionLimits(count, answersPendingMax, sessionTimeoutNs, answerTimeoutNs, refusalsPerSecond);
+        return new SessionLimits(count, responsesPendingMax, sessionTimeoutNs, responseTimeoutNs, refusalsPerSecond);
     }
 
     /**
@@ -62,13 +66,13 @@ public record SessionLimits(
      * @return the modified copy
      * @throws IllegalArgumentException if a value is out of range
      */
-    public SessionLimits withAnswersPendingMax(final int count) {
-        return new SessionLimits(sessionsMax, count, sessionTimeoutNs, answerTimeoutNs, refusalsPerSecond);
+    public SessionLimits withResponsesPendingMax(final int count) {
+        return new SessionLimits(sessionsMax, count, sessionTimeoutNs, responseTimeoutNs, refusalsPerSecond);
     }
 
     /** {@return a copy that allows only one pending response per session} */
     public SessionLimits withoutPipeline() {
-        return new SessionLimits(sessionsMax, 1, sessionTimeoutNs, answerTimeoutNs, refusalsPerSecond);
+        return new SessionLimits(sessionsMax, 1, sessionTimeoutNs, responseTimeoutNs, refusalsPerSecond);
     }
 
     private static void check(final String name, final long value, final long min, final long max) {

@@ -216,7 +216,7 @@ class DutyCycleTest {
     void whoHasNoRoomForAnAnswerWhileASyncTakesLongIsNotSilent() {
         serve(true);
         opened(alice, ALICE, T1);
-        for (int sequence = 1; sequence <= LIMITS.answersPendingMax() + 1; sequence++) {
+        for (int sequence = 1; sequence <= LIMITS.responsesPendingMax() + 1; sequence++) {
             write(alice, T1, sequence);
         }
         turn();
@@ -400,7 +400,7 @@ class DutyCycleTest {
         nowNs += ANSWER_TIMEOUT_NS;
         turn();
 
-        assertEquals(SessionEnd.ANSWERS_BLOCKED, alice.end);
+        assertEquals(SessionEnd.RESPONSES_BLOCKED, alice.end);
         assertEquals(1, blockedCount);
         assertEquals(2, backPressureCount, "once blocked, it is not counted again");
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** The rules of a run of writes, without Aeron, a journal or a clock. */
 class WriteRunTest {
     private static final long TOKEN = Token.of(1, 1);
-    private static final SessionLimits LIMITS = SessionLimits.DEFAULT.withAnswersPendingMax(4);
+    private static final SessionLimits LIMITS = SessionLimits.DEFAULT.withResponsesPendingMax(4);
 
     private final MemoryRecorder recorder = new MemoryRecorder(new ArrayList<>());
     private final OffHeapFenceTable fences = new OffHeapFenceTable(16, 1024, 8, 1);

@@ -46,7 +46,7 @@ class SessionTest {
         session.blocked(200);
         session.heard(BLOCKED_NS + 100);
         assertNull(session.endDue(BLOCKED_NS + 100));
-        assertEquals(SessionEnd.ANSWERS_BLOCKED, session.endDue(BLOCKED_NS + 101));
+        assertEquals(SessionEnd.RESPONSES_BLOCKED, session.endDue(BLOCKED_NS + 101));
     }
 
     @Test
@@ -74,7 +74,7 @@ class SessionTest {
     @Test
     void aSessionWithoutRoomForAnAnswerIsNotRead() {
         session.welcome(1, 5);
-        for (int i = 0; i <= LIMITS.answersPendingMax(); i++) {
+        for (int i = 0; i <= LIMITS.responsesPendingMax(); i++) {
             assertTrue(session.isRead());
             session.responses().reserve().writeAccepted(Verdict.ACCEPTED, 0, 1, 1, 9);
             session.responses().add();

@@ -102,7 +102,7 @@ class CeilingWireTest {
         fixture.closeGateway();
         assertFalse(Files.exists(journal.ceiling()));
 
-        fixture.launch(Floor.UNTOLD);
+        fixture.launch(Floor.NOT_GIVEN);
         try (WireClient alice = fixture.welcomed(ALICE)) {
             assertEquals("OpenRefused STALE_TOKEN", open(alice, token - 1).brief());
             assertEquals(OPENED, open(alice, token).brief());
@@ -120,7 +120,7 @@ class CeilingWireTest {
         fixture.closeGateway();
         Files.write(journal.ceiling(), ceiling);
 
-        fixture.launch(Floor.UNTOLD);
+        fixture.launch(Floor.NOT_GIVEN);
         try (WireClient alice = fixture.welcomed(ALICE)) {
             final long floor = FIRST + HEADROOM + 1;
             final Reply refused = open(alice, FIRST);
@@ -166,7 +166,7 @@ class CeilingWireTest {
         final AtomicBoolean isStanding = new AtomicBoolean();
         fixture.ceilingHeadroom = headroom;
         fixture.threading = new Threading(
-                Threading.SHARED.line(), () -> stalling(isStanding, busyCycles), Threading.SHARED.admission());
+                Threading.SHARED.eventLoop(), () -> stalling(isStanding, busyCycles), Threading.SHARED.admission());
         isSyncStalled = true;
         fixture.launch();
         Await.until(isStanding::get);

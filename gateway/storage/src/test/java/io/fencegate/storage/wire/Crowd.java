@@ -61,7 +61,7 @@ final class Crowd implements AutoCloseable {
         for (int i = 0; i < overUdp; i++) {
             members.add(new Member(
                     "aeron:udp?endpoint=" + fixture.udpRequests + "|",
-                    "aeron:udp?control-mode=response|control=" + fixture.udpAnswers));
+                    "aeron:udp?control-mode=response|control=" + fixture.udpResponses));
         }
     }
 

@@ -61,7 +61,7 @@ class DepartureTest {
     void whoCameAndWentWhileTheGatewayStoodStillIsForgotten() {
         final AtomicBoolean standsStill = new AtomicBoolean();
         fixture.threading =
-                new Threading(Threading.SHARED.line(), Threading.SHARED.sync(), () -> standing(standsStill));
+                new Threading(Threading.SHARED.eventLoop(), Threading.SHARED.sync(), () -> standing(standsStill));
         fixture.launch();
         standsStill.set(true);
         fixture.aeron.addExclusivePublication("aeron:ipc?term-length=64k", 2001).close();
@@ -121,9 +121,9 @@ class DepartureTest {
     @Test
     @Tag("full")
     void whoReadsSlowlyHearsTheLastWord() {
-        final long answerTimeoutNs = 4_000_000_000L;
+        final long responseTimeoutNs = 4_000_000_000L;
         final int reads = 5;
-        fixture.limits = new SessionLimits(2, 8, 30_000_000_000L, answerTimeoutNs, 2);
+        fixture.limits = new SessionLimits(2, 8, 30_000_000_000L, responseTimeoutNs, 2);
         fixture.launch();
         try (WireClient slow = fixture.welcomed(ALICE)) {
             slow.open("orders", T1);
@@ -134,7 +134,7 @@ class DepartureTest {
             slow.sendGoodbye();
             for (int read = 0; read < reads; read++) {
                 final long beginNs = System.nanoTime();
-                Await.until("a while", () -> System.nanoTime() - beginNs > answerTimeoutNs / (reads - 1));
+                Await.until("a while", () -> System.nanoTime() - beginNs > responseTimeoutNs / (reads - 1));
                 Await.until("an answer", () -> slow.answers.poll((buffer, offset, length, header) -> {}, 1) == 1);
             }
         }
@@ -203,7 +203,7 @@ class DepartureTest {
     }
 
     private static WireClient longWinded(final WireFixture fixture, final String termLength) {
-        return WireClient.udp(fixture.aeron, fixture.udpRequests, fixture.udpAnswers, termLength, 2001, ALICE);
+        return WireClient.udp(fixture.aeron, fixture.udpRequests, fixture.udpResponses, termLength, 2001, ALICE);
     }
 
     private static long takenKib(final Path folder) throws IOException {

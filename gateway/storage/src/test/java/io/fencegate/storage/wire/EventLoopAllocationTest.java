@@ -112,7 +112,7 @@ class EventLoopAllocationTest {
         final long line = lineThread();
         encodeWrite();
         assertEquals(0, garbageOnceWarm(line, writes, this::nextWrite), "bytes allocated by " + writes + " writes");
-        assertEquals(sequence, fixture.gateway.counters().answers(Verdict.ACCEPTED));
+        assertEquals(sequence, fixture.gateway.counters().responses(Verdict.ACCEPTED));
 
         // The last write again with another checksum: a refusal that is journaled, as far as the limit of the second
         // goes.
@@ -142,7 +142,7 @@ class EventLoopAllocationTest {
         // Others opened them before: this session does for the first time, each once.
         assertEquals(0, garbage(line, NAMES, this::nextName), "bytes allocated by a session that opens " + NAMES);
         final Set<Verdict> told = EnumSet.allOf(Verdict.class);
-        told.removeIf(verdict -> fixture.gateway.counters().answers(verdict) == 0);
+        told.removeIf(verdict -> fixture.gateway.counters().responses(verdict) == 0);
         assertEquals(
                 EnumSet.of(
                         Verdict.ACCEPTED, Verdict.PAYLOAD_MISMATCH, Verdict.FOUND, Verdict.OPENED, Verdict.STALE_TOKEN),

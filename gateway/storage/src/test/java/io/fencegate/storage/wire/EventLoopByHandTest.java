@@ -134,8 +134,8 @@ class EventLoopByHandTest {
             assertEquals(1, recovering.get("templateId"));
             bob.sendOpen("orders", T1, 0);
             assertEquals("RequestRefused MALFORMED", reply(bob).brief(), "nobody was welcomed");
-            while (skippedNs < 2 * fixture.limits.answerTimeoutNs()) {
-                skippedNs += fixture.limits.answerTimeoutNs() / 4;
+            while (skippedNs < 2 * fixture.limits.responseTimeoutNs()) {
+                skippedNs += fixture.limits.responseTimeoutNs() / 4;
                 bob.sendHello(1);
                 assertEquals("RequestRefused RECOVERING", reply(bob).brief(), "however long it lasts");
             }
@@ -301,7 +301,7 @@ class EventLoopByHandTest {
 
         for (int turn = 1; turn <= 4; turn++) {
             line.doWork();
-            assertEquals(turn, counters.answers(Verdict.FOUND));
+            assertEquals(turn, counters.responses(Verdict.FOUND));
         }
     }
 
@@ -528,7 +528,7 @@ class EventLoopByHandTest {
             reader.sendBytes(new byte[3]);
             turns();
             serve(Durability.PROCESS);
-            final long recoveryNs = 2 * fixture.limits.answerTimeoutNs();
+            final long recoveryNs = 2 * fixture.limits.responseTimeoutNs();
             replayAgent = new ReplayAgent(
                     new ReplaySource(journal, fixture.journal(), Durability.PROCESS, errors::add, System.nanoTime()),
                     replays,

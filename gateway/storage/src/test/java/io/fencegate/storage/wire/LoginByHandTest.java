@@ -97,7 +97,7 @@ class LoginByHandTest {
                     slow.sendLogin(new WireLogin("alice", "alice").hello());
                     assertEquals("LoginChallenge", reply(slow).name);
                 }
-                nowNs += fixture.limits.answerTimeoutNs();
+                nowNs += fixture.limits.responseTimeoutNs();
                 admission.doWork();
                 assertTrue(slow.answers.isConnected(), "there is time left");
 

@@ -88,9 +88,9 @@ class LoginWireTest {
             assertEquals("RequestRefused LOGIN_REQUIRED", deaf.reply().brief());
             Await.until("its answers end", () -> !deaf.answers.isConnected());
         }
-        assertEquals(2, fixture.gateway.counters().answers(Verdict.WRONG_CREDENTIALS));
-        assertEquals(2, fixture.gateway.counters().answers(Verdict.LOGIN_REQUIRED));
-        assertEquals(0, fixture.gateway.counters().answers(Verdict.MALFORMED));
+        assertEquals(2, fixture.gateway.counters().responses(Verdict.WRONG_CREDENTIALS));
+        assertEquals(2, fixture.gateway.counters().responses(Verdict.LOGIN_REQUIRED));
+        assertEquals(0, fixture.gateway.counters().responses(Verdict.MALFORMED));
         assertEquals(0, fixture.gateway.counters().get(GatewayCounter.SESSIONS));
     }
 

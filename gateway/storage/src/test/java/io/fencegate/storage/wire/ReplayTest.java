@@ -260,7 +260,7 @@ class ReplayTest {
                 final long beganNs = System.nanoTime();
                 for (int i = 1; i <= 20; i++) {
                     Await.until("a record", () -> slow.answers.poll((buffer, offset, length, header) -> {}, 1) > 0);
-                    final long restNs = beganNs + i * IMPATIENT.answerTimeoutNs() / 10;
+                    final long restNs = beganNs + i * IMPATIENT.responseTimeoutNs() / 10;
                     Await.until("a while", () -> System.nanoTime() - restNs > 0);
                 }
                 Reply reply = slow.reply();

@@ -126,7 +126,7 @@ class RestartTest {
 
             assertThrows(
                     JournalInUseException.class,
-                    () -> Gateway.launch(fixture.config(), (agent, cause) -> {}),
+                    () -> Gateway.launch(fixture.config(), Floor.NOTHING_LOST, (agent, cause) -> {}),
                     "the successor keeps the journal's lock");
             assertEquals("WriteAccepted ACCEPTED", alice.write(0, T1, 1, "x").brief());
         }
@@ -205,7 +205,9 @@ class RestartTest {
             alice.open("orders", T1);
             final Path errors = Path.of(fixture.config().aeronDirectory(), "fencegate-gateway-errors.dat");
             final Object inode = Files.getAttribute(errors, "unix:ino");
-            assertThrows(JournalInUseException.class, () -> Gateway.launch(fixture.config(), (agent, cause) -> {}));
+            assertThrows(
+                    JournalInUseException.class,
+                    () -> Gateway.launch(fixture.config(), Floor.NOTHING_LOST, (agent, cause) -> {}));
             assertEquals(inode, Files.getAttribute(errors, "unix:ino"), "its errors are still told");
             assertEquals("WriteAccepted ACCEPTED", alice.write(0, T1, 1, "x").brief());
         }
@@ -256,7 +258,7 @@ class RestartTest {
         final SealKey key = SealKey.parse("000102030405060708090a0b0c0d0e0f");
         final Sealer sealer = Sealer.of(key);
         fixture.keys = SealKey.Source.of(key);
-        assertThrows(FloorMissingException.class, () -> fixture.launch(Floor.UNTOLD));
+        assertThrows(FloorMissingException.class, () -> fixture.launch(Floor.NOT_GIVEN));
         fixture.launch(new Floor(T2));
         for (final String resource : List.of("orders", "stocks")) {
             final UnsafeBuffer name = new UnsafeBuffer(resource.getBytes(StandardCharsets.UTF_8));
@@ -272,7 +274,7 @@ class RestartTest {
                 assertEquals("Opened", alice.reply().name, "a grant with exactly that token");
             }
             fixture.closeGateway();
-            fixture.launch(Floor.UNTOLD);
+            fixture.launch(Floor.NOT_GIVEN);
         }
     }
 

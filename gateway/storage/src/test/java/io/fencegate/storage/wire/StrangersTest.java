@@ -156,7 +156,7 @@ class StrangersTest {
             assertEquals(
                     "WriteAccepted ACCEPTED", bob.write(0, T1, 1, "still here").brief());
             assertEquals("Opened", alice.open("still served", T1).name);
-            assertTrue(fixture.gateway.counters().answers(Verdict.MALFORMED) >= count / 2);
+            assertTrue(fixture.gateway.counters().responses(Verdict.MALFORMED) >= count / 2);
         }
     }
 
@@ -233,7 +233,7 @@ class StrangersTest {
             bob.open("orders", T1);
             long position = alice.requests.position();
             for (int i = 1; i <= rounds; i++) {
-                for (final String endpoint : List.of(fixture.udpRequests, fixture.udpAnswers)) {
+                for (final String endpoint : List.of(fixture.udpRequests, fixture.udpResponses)) {
                     send(outside, endpoint, garbage(random));
                 }
                 final byte[] frame = frame(random, alice.requests, position);
@@ -243,7 +243,7 @@ class StrangersTest {
                 assertEquals(
                         "WriteAccepted ACCEPTED", bob.write(0, T1, i, "on time").brief());
             }
-            assertEquals(rounds, fixture.gateway.counters().answers(Verdict.MALFORMED), "nothing else was heard");
+            assertEquals(rounds, fixture.gateway.counters().responses(Verdict.MALFORMED), "nothing else was heard");
         }
         try (WireClient alice = fixture.welcomed(ALICE)) {
             assertEquals("Opened", alice.open("still served", T1).name);
@@ -405,7 +405,7 @@ class StrangersTest {
             }
             assertEquals(1, fixture.gateway.counters().get(GatewayCounter.SESSIONS));
             assertEquals(
-                    0, fixture.gateway.counters().answers(Verdict.UNKNOWN_RESOURCE), "nobody read behind the claim");
+                    0, fixture.gateway.counters().responses(Verdict.UNKNOWN_RESOURCE), "nobody read behind the claim");
         }
     }
 
@@ -432,7 +432,7 @@ class StrangersTest {
             }
             assertEquals("Opened", alice.open("orders", T1).name);
             Await.until("it is sent away", () -> !mute.isConnected() && !udp.isConnected());
-            assertEquals(0, fixture.gateway.counters().answers(Verdict.MALFORMED));
+            assertEquals(0, fixture.gateway.counters().responses(Verdict.MALFORMED));
         }
     }
 

@@ -137,7 +137,7 @@ class TrunkWireTest {
             for (int i = 0; i < TrunkProtocol.WINDOW_LENGTH / longest.length(); i++) {
                 trunk.read("bills/1");
             }
-            for (int i = 0; i <= fixture.limits.answersPendingMax(); i++) {
+            for (int i = 0; i <= fixture.limits.responsesPendingMax(); i++) {
                 trunk.sendRead("bills/1");
             }
             for (int i = 0; i < 3; i++) {

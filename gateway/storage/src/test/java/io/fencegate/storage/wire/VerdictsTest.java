@@ -64,7 +64,7 @@ class VerdictsTest {
             assertEquals(1, welcome.get("generation"));
             assertEquals(1L << 32 | 1, welcome.get("session"));
             assertEquals(PAYLOAD_LENGTH_MAX, welcome.get("payloadLengthMax"));
-            assertEquals(WireFixture.LIMITS.answersPendingMax(), welcome.get("answersPendingMax"));
+            assertEquals(WireFixture.LIMITS.responsesPendingMax(), welcome.get("answersPendingMax"));
 
             final Reply opened = alice.open("orders", T1);
             assertEquals("Opened", opened.name);
@@ -102,7 +102,7 @@ class VerdictsTest {
             assertEquals(T2, refused.get("fenceToken"));
             assertEquals(BOB, refused.get("fenceClientId"));
             assertEquals("alice", new String(bob.read("orders").payload, StandardCharsets.UTF_8));
-            assertEquals(1, fixture.gateway.counters().answers(Verdict.STALE_TOKEN));
+            assertEquals(1, fixture.gateway.counters().responses(Verdict.STALE_TOKEN));
         }
     }
 

@@ -30,7 +30,7 @@ class WarmUpTest {
             WarmUp.run(fixture.config().aeronDirectory(), WRITES, 0);
             fixture.launch();
 
-            assertEquals(0, fixture.gateway.counters().answers(Verdict.ACCEPTED));
+            assertEquals(0, fixture.gateway.counters().responses(Verdict.ACCEPTED));
             assertEquals(0, fixture.gateway.report().resources());
             try (WireClient alice = fixture.welcomed(WireFixture.ALICE)) {
                 assertEquals("Opened", alice.open("orders", WireFixture.T1).name);
@@ -48,7 +48,7 @@ class WarmUpTest {
             WarmUp.run(fixture.config().aeronDirectory(), Integer.MAX_VALUE, 0, () -> rounds.incrementAndGet() > 3);
 
             assertEquals(4, rounds.get());
-            assertEquals(0, fixture.gateway.counters().answers(Verdict.ACCEPTED));
+            assertEquals(0, fixture.gateway.counters().responses(Verdict.ACCEPTED));
             assertEquals(position, fixture.gateway.position());
         }
     }

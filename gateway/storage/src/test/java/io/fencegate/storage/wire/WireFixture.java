@@ -42,7 +42,7 @@ public final class WireFixture implements AutoCloseable {
     final List<Throwable> failures = new CopyOnWriteArrayList<>();
     final Aeron aeron;
     String udpRequests;
-    String udpAnswers;
+    String udpResponses;
     SessionLimits limits = LIMITS;
     FenceLimits fences = new FenceLimits(8, 1024, PAYLOAD_LENGTH_MAX);
     Durability durability = Durability.PROCESS;
@@ -84,7 +84,7 @@ public final class WireFixture implements AutoCloseable {
                 .driverTimeoutMs(DRIVER_TIMEOUT_MS)
                 .idleSleepDurationNs(1_000_000));
         udpRequests = "127.0.0.1:" + TestPorts.free();
-        udpAnswers = "127.0.0.1:" + TestPorts.free();
+        udpResponses = "127.0.0.1:" + TestPorts.free();
     }
 
     private static MediaDriver driver(final Path directory, final ThreadingMode threads) {
@@ -110,7 +110,7 @@ public final class WireFixture implements AutoCloseable {
     }
 
     WireFixture launch() {
-        return launch(Floor.NONE);
+        return launch(Floor.NOTHING_LOST);
     }
 
     WireFixture launch(final Floor floor) {
@@ -127,7 +127,7 @@ public final class WireFixture implements AutoCloseable {
                 journal(), segmentLength, freeFloorBytes, JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
         return new GatewayConfig(
                 aeronDirectory,
-                new Endpoints(true, udpRequests, udpAnswers),
+                new Endpoints(true, udpRequests, udpResponses),
                 journal.withCeilingHeadroom(ceilingHeadroom),
                 durability,
                 fences,
@@ -148,12 +148,12 @@ public final class WireFixture implements AutoCloseable {
     }
 
     WireClient udp(final long clientId) {
-        return WireClient.udp(aeron, udpRequests, udpAnswers, 2001, clientId);
+        return WireClient.udp(aeron, udpRequests, udpResponses, 2001, clientId);
     }
 
     /** A client that has records replayed. */
     WireClient replaying(final boolean overUdp) {
-        return overUdp ? WireClient.udp(aeron, udpRequests, udpAnswers, 2003, BOB) : WireClient.ipc(aeron, 2003, BOB);
+        return overUdp ? WireClient.udp(aeron, udpRequests, udpResponses, 2003, BOB) : WireClient.ipc(aeron, 2003, BOB);
     }
 
     WireClient client(final long clientId) {

@@ -64,7 +64,7 @@ class WriteRunWireTest {
             assertEquals(sequence, alice.reply().get("sequence"));
         }
         assertEquals(
-                WireFixture.LIMITS.answersPendingMax(), alice.read("orders").get("sequence"));
+                WireFixture.LIMITS.responsesPendingMax(), alice.read("orders").get("sequence"));
     }
 
     @Test

@@ -65,7 +65,7 @@ final class FloodedGateway implements AutoCloseable {
      * @throws io.fencegate.app.cli.CommandException USAGE if this user may not do that
      */
     void prioritiseGateway() {
-        Scheduling.runFirst(gateway.process().pid(), Threading.LINE);
+        Scheduling.runFirst(gateway.process().pid(), Threading.EVENT_LOOP);
         Scheduling.runLast(flooder.process().pid(), FloodWorker.THREAD);
     }
 

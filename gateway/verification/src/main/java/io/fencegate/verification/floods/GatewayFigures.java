@@ -38,7 +38,7 @@ record GatewayFigures(long sessions, long records, long memoryBytes, Map<Verdict
             final GatewayCounter counter = GatewayCounter.ofTypeId(typeId);
             if (counter == GatewayCounter.SESSIONS || counter == GatewayCounter.JOURNAL_POSITION) {
                 levels.put(counter, counters.getCounterValue(counterId));
-            } else if (counter == GatewayCounter.ANSWERS) {
+            } else if (counter == GatewayCounter.RESPONSES) {
                 answers.put(Verdict.valueOf(counter.member(label)), counters.getCounterValue(counterId));
             }
         });

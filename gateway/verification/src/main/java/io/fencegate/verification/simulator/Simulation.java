@@ -107,7 +107,7 @@ public final class Simulation {
                 counters,
                 settings.times(),
                 WRITE_TIMEOUT_NS,
-                settings.gateway().sessions().answersPendingMax(),
+                settings.gateway().sessions().responsesPendingMax(),
                 plan.hasLogs(),
                 settings.cluster().hasCheckIns(),
                 plan.measuresLinks());

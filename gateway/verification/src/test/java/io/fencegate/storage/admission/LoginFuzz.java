@@ -57,7 +57,7 @@ public final class LoginFuzz {
     }
 
     private static long refusals() {
-        return COUNTERS.answers(Verdict.LOGIN_REQUIRED) + COUNTERS.answers(Verdict.WRONG_CREDENTIALS);
+        return COUNTERS.responses(Verdict.LOGIN_REQUIRED) + COUNTERS.responses(Verdict.WRONG_CREDENTIALS);
     }
 
     private static int encodeLogin(final UnsafeBuffer message) {

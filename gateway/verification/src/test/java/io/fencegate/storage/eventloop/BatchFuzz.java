@@ -26,7 +26,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class BatchFuzz {
     private static final SessionLimits LIMITS =
-            SessionLimits.DEFAULT.withSessionsMax(1).withAnswersPendingMax(2);
+            SessionLimits.DEFAULT.withSessionsMax(1).withResponsesPendingMax(2);
     private static final int PAYLOAD_LENGTH_MAX = 16;
 
     private BatchFuzz() {}

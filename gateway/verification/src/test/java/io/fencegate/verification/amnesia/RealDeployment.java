@@ -4,6 +4,7 @@ import io.aeron.driver.MediaDriver;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.grant.SealKey;
+import io.fencegate.journal.Floor;
 import io.fencegate.storage.Gateway;
 import io.fencegate.verification.parts.Nodes;
 import io.fencegate.verification.parts.SmallServers;
@@ -36,6 +37,7 @@ final class RealDeployment implements AutoCloseable {
         driver = SmallServers.driver(directory.resolve("aeron"));
         gateway = Gateway.launch(
                 SmallServers.gateway(driver.aeronDirectoryName(), directory.resolve("journal"), keys),
+                Floor.NOTHING_LOST,
                 (agent, cause) -> failures.add(cause));
     }
 

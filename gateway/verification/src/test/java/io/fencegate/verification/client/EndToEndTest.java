@@ -22,6 +22,7 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.sequencer.SequencerCluster;
@@ -250,6 +251,7 @@ class EndToEndTest {
     private void startGateway() {
         gateway = Gateway.launch(
                 SmallServers.gateway(driver.aeronDirectoryName(), directory.resolve("journal"), SealKey.Source.of(KEY)),
+                Floor.NOTHING_LOST,
                 (agent, cause) -> FAILURES.add(agent + ": " + cause));
     }
 

@@ -20,6 +20,7 @@ import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginVerifier;
+import io.fencegate.journal.Floor;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
@@ -117,7 +118,7 @@ class GatewayAccessTest {
     }
 
     private void launch() {
-        gateway = Gateway.launch(config, (agent, cause) -> failures.add(cause));
+        gateway = Gateway.launch(config, Floor.NOTHING_LOST, (agent, cause) -> failures.add(cause));
     }
 
     private ClientConfig config(final String channel) {

@@ -25,6 +25,7 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.SealKey.Action;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.journal.Floor;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.service.StopListener.StopReason;
 import io.fencegate.storage.Gateway;
@@ -176,6 +177,7 @@ class KeyRotationPathTest {
     private void startGateway() {
         gateway = Gateway.launch(
                 SmallServers.gateway(driver.aeronDirectoryName(), directory.resolve("journal"), () -> live),
+                Floor.NOTHING_LOST,
                 (agent, cause) -> failures.add(agent + ": " + cause));
     }
 

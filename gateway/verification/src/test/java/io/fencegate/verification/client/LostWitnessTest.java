@@ -67,7 +67,7 @@ class LostWitnessTest {
         journal = new JournalDirectory(directory.resolve("journal"));
         nodes = new Nodes(1, directory.resolve("sequencer"), KEYS);
         driver = SmallServers.driver(directory.resolve("aeron"));
-        launch(Floor.NONE);
+        launch(Floor.NOTHING_LOST);
         new LocalEndpoints(driver.aeronDirectoryName(), nodes.ingressEndpoints(), "aeron:ipc").write(directory);
         connection = FencegateConnection.connect(ConnectionString.LOCAL + "?timeout=60s&dir=" + directory);
     }
@@ -119,7 +119,7 @@ class LostWitnessTest {
         if (keepsWitness) {
             Files.write(ceiling.witness(), witnessed);
         }
-        launch(Floor.UNTOLD);
+        launch(Floor.NOT_GIVEN);
         return ceiling.token();
     }
 

@@ -50,7 +50,7 @@ final class SimulatedPartition {
                 context.counters(),
                 settings.times(),
                 WRITE_TIMEOUT_NS,
-                settings.gateway().sessions().answersPendingMax(),
+                settings.gateway().sessions().responsesPendingMax(),
                 false,
                 true,
                 false);

@@ -61,7 +61,7 @@ final class StandbyGateway {
         if (line == null) {
             return;
         }
-        final Floor floor = line.startsWith(OLD) ? Floor.UNTOLD : Floor.NONE;
+        final Floor floor = line.startsWith(OLD) ? Floor.NOT_GIVEN : Floor.NOTHING_LOST;
         settings.add(Settings.JOURNAL_DIRECTORY.name() + "=" + line.substring(line.indexOf(' ') + 1));
         try (ShutdownSignal lifetime = ShutdownSignal.install();
                 Components assembly =

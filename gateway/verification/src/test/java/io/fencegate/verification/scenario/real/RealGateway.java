@@ -1,6 +1,7 @@
 package io.fencegate.verification.scenario.real;
 
 import io.fencegate.core.grant.SealKey;
+import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.Gateway;
@@ -32,9 +33,9 @@ final class RealGateway implements AutoCloseable {
 
     private static final SessionLimits SESSIONS = new SessionLimits(
             SessionLimits.DEFAULT.sessionsMax(),
-            SessionLimits.DEFAULT.answersPendingMax(),
+            SessionLimits.DEFAULT.responsesPendingMax(),
             SESSION_TIMEOUT_NS,
-            SessionLimits.DEFAULT.answerTimeoutNs(),
+            SessionLimits.DEFAULT.responseTimeoutNs(),
             SessionLimits.DEFAULT.refusalsPerSecond());
 
     private final String aeronDirectoryName;
@@ -83,7 +84,7 @@ final class RealGateway implements AutoCloseable {
                 threading,
                 keys,
                 small.credentials());
-        gateway = Gateway.launch(config, (agent, cause) -> failures.add(cause));
+        gateway = Gateway.launch(config, Floor.NOTHING_LOST, (agent, cause) -> failures.add(cause));
     }
 
     void stop() {

@@ -12,7 +12,7 @@ final class SyncStall implements IdleStrategy {
 
     /** Threads of a gateway whose syncs can be stalled. */
     Threading threading() {
-        return new Threading(Threading.SHARED.line(), () -> this, Threading.SHARED.admission());
+        return new Threading(Threading.SHARED.eventLoop(), () -> this, Threading.SHARED.admission());
     }
 
     /** From its return on nothing is synced. */
