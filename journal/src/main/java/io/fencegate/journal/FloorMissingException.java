@@ -15,4 +15,9 @@ public final class FloorMissingException extends RuntimeException {
     public FloorMissingException(final Path directory, final String reason) {
         super("a token floor is required because fences may be missing: directory=" + directory + " reason: " + reason);
     }
+
+    /** Returns the exception for a journal whose files were copied. */
+    public static FloorMissingException ofCopy(final Path directory) {
+        return new FloorMissingException(directory, "this journal is a copy, and the original may have newer fences");
+    }
 }

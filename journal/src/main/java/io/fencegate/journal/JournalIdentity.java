@@ -121,7 +121,7 @@ public record JournalIdentity(long journalId, long floor) {
     public static void requireUsable(final Path journal, final Floor floor) {
         JournalRole.requireSingle(journal);
         if (!floor.isGiven() && isCopy(journal)) {
-            throw new FloorMissingException(journal, "this journal is a copy, and the original may have newer fences");
+            throw FloorMissingException.ofCopy(journal);
         }
     }
 

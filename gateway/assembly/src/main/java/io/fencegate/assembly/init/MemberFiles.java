@@ -180,39 +180,54 @@ final class MemberFiles {
      * @throws AssemblyException INVALID if the journal has a lower floor
      */
     void requireFloor(final Floor floor) {
-        final Path file = home.resolve("floor.given");
+        final long given = Math.max(floor.token(), floorPending());
+        if (given <= 0) {
+            return;
+        }
         try {
-            final long given = Math.max(floor.token(), readFloor(file));
-            if (given <= 0) {
-                return;
-            }
             if (!site.stored().exists()) {
                 new JournalDirectory(home).make();
-                SyncedFile.replace(file, given + "\n");
+                SyncedFile.replace(floorFile(), given + "\n");
             } else if (site.stored().storedFloor() >= given) {
-                Files.deleteIfExists(file);
+                Files.deleteIfExists(floorFile());
             } else {
-                throw new AssemblyException(
-                        FailureKind.INVALID,
-                        "--floor cannot be applied to one member: the journal of this replicated gateway has a lower"
-                                + " floor, and takes a new one only as a new cluster: dir=" + home + " given="
-                                + TokenText.of(given) + ". If fences may be missing on a majority, stop all members"
-                                + " and " + RefusalText.replaceAdvice(site) + ". Otherwise leave out --floor"
-                                + (Files.exists(file) ? ", and remove " + file : ""));
+                throw floorNotApplied(given);
             }
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot record the given floor: file=" + file, e);
+            throw unusableFloorFile(e);
         }
     }
 
-    private static long readFloor(final Path file) throws IOException {
+    /** Returns the floor that {@link #requireFloor} has stored, or 0. */
+    long floorPending() {
         try {
-            return Long.parseLong(FileCopy.readStart(file, Long.SIZE).strip());
+            return Long.parseLong(FileCopy.readStart(floorFile(), Long.SIZE).strip());
         } catch (final NoSuchFileException none) {
             return 0;
         } catch (final NumberFormatException damaged) {
-            throw new IOException("it is damaged; remove it, and pass --floor again", damaged);
+            throw unusableFloorFile(new IOException("it is damaged; remove it, and pass --floor again", damaged));
+        } catch (final IOException e) {
+            throw unusableFloorFile(e);
         }
+    }
+
+    /** Returns the error for a floor above the one that the member's journal enforces. */
+    AssemblyException floorNotApplied(final long given) {
+        return new AssemblyException(
+                FailureKind.INVALID,
+                "--floor cannot be applied to one member: the journal of this replicated gateway has a lower"
+                        + " floor, and takes a new one only as a new cluster: dir=" + home + " given="
+                        + TokenText.of(given) + ". If fences may be missing on a majority, stop all members"
+                        + " and " + RefusalText.replaceAdvice(site) + ". Otherwise leave out --floor"
+                        + (Files.exists(floorFile()) ? ", and remove " + floorFile() : ""));
+    }
+
+    private UncheckedIOException unusableFloorFile(final IOException cause) {
+        return new UncheckedIOException("cannot record the given floor: file=" + floorFile(), cause);
+    }
+
+    private Path floorFile() {
+        return home.resolve("floor.given");
     }
 
     private Path staging() {

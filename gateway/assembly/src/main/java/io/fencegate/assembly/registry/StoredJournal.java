@@ -73,12 +73,17 @@ public final class StoredJournal {
     /** Throws INVALID if the journal's own fences prove that a floor is no new token. Floor 0 makes no such claim. */
     public void requireBelow(final Floor floor, final String remedy) {
         if (floor.token() > 0 && floor.token() < extent().fenceHighest()) {
-            throw new AssemblyException(
-                    FailureKind.INVALID,
-                    "the token floor is too low: the journal already has a higher fence, and may have lost others:"
-                            + " floor=" + TokenText.of(floor.token()) + " fence="
-                            + TokenText.of(extent().fenceHighest()) + "; " + remedy);
+            throw floorTooLow(floor, remedy);
         }
+    }
+
+    /** Returns the error for a floor below the journal's highest fence. */
+    public AssemblyException floorTooLow(final Floor floor, final String remedy) {
+        return new AssemblyException(
+                FailureKind.INVALID,
+                "the token floor is too low: the journal already has a higher fence, and may have lost others:"
+                        + " floor=" + TokenText.of(floor.token()) + " fence="
+                        + TokenText.of(extent().fenceHighest()) + "; " + remedy);
     }
 
     /**
