@@ -16,8 +16,8 @@
 (* happens only in these cases:                                            *)
 (*                                                                         *)
 (*  1. The server has had no response since its start, or none since       *)
-(*     another one took its place. After its first check-in, such a start  *)
-(*     needs --check-wait.                              (IsCurrent)        *)
+(*     another one took its place. A start without a response needs        *)
+(*     --check-wait.                                    (IsCurrent)        *)
 (*  2. The fence was not reported, or the sequencer has lost the report.   *)
 (*     A floor that was issued after the fence still covers it, unless the *)
 (*     sequencer has lost the token too.                (MayBeAboveFloor)  *)
@@ -234,8 +234,7 @@ Look(d) ==
 
 StartWithoutResponse(d) ==
     /\ ~IsCalm /\ IsStopped(d) /\ (Earlier(disk[d]) = "" \/ Broken = "a stored refusal holds without a response")
-    /\ \/ disk[d].state.confirmed = NoStamp \/ HasCheckWait
-       \/ Broken = "a server that has checked in waits for a response"
+    /\ HasCheckWait \/ Broken = "a server waits for a response"
     /\ process' = [process EXCEPT ![d].phase = "looking"]
     /\ violated' = violated \cup Unless(Earlier(disk[d]) = "", "was refused")
     /\ UNCHANGED <<sequencer, saved, disk, late, stamps, faults, acknowledged>>
@@ -421,7 +420,6 @@ LostStampsAreProof == \A d \in Servers :
      /\ sequencer.floor = disk[d].floor /\ sequencer.stamp # NoStamp
      /\ sequencer.stamp.count < state.confirmed.count) => IsProof(sequencer, Request(d))
 
-\* By default, a directory that has checked in serves only with the sequencer's verdict.
-CheckedInServersWait ==
-    HasCheckWait \/ \A d \in Servers : process[d].phase = "looking" => disk[d].state.confirmed = NoStamp
+\* By default, a directory serves only with the sequencer's verdict, even one that has never checked in.
+ServersWait == HasCheckWait \/ \A d \in Servers : process[d].phase # "looking"
 =============================================================================

@@ -76,12 +76,11 @@ class LostStateTest {
     }
 
     @Test
-    void aGatewayThatHasCheckedInServesOnlyAfterItsNextCheckIn() throws Exception {
+    void aGatewayServesOnlyAfterACheckInEvenIfItIsItsFirst() throws Exception {
         final String[] sequencer = roleOf("sequencer", "--node=0");
         final Spawned first = awaitReady(servers.start(directory, sequencer));
         awaitReady(servers.start(directory, roleOf("driver")));
         assertEquals(0, InProcess.run(roleOf("init")).exitCode());
-        stop(awaitReady(servers.start(directory, roleOf("gateway"))));
         stop(first);
 
         final Spawned gateway = servers.start(directory, roleOf("gateway"));

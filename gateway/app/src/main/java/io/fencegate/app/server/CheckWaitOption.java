@@ -13,7 +13,7 @@ final class CheckWaitOption {
             paramLabel = "TIME",
             description =
                     "How long to wait for the sequencer's check for a rollback or a second gateway, before going on without it."
-                            + " Default: 5s, but no limit for a gateway that has checked in before.")
+                            + " Default: 5s, but no limit for a gateway that has a journal.")
     private String text;
 
     Duration duration() {

@@ -1,5 +1,6 @@
 package io.fencegate.assembly.init;
 
+import java.nio.file.Files;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
@@ -117,7 +118,7 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
     }
 
     /**
-     * Waits without limit for the sequencer, if the directory has checked in before. Only the sequencer knows whether
+     * Waits without limit for the sequencer, if the directory {@link #needsResponse}. Only the sequencer knows whether
      * it has been rolled back or replaced since.
      *
      * @param whileWaiting may throw to end the wait
@@ -128,13 +129,32 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
             final OptionalInt member,
             final Runnable whileWaiting) {
         final Site site = siteOf(configuration, directory, member);
-        final CheckInState stored = Preparation.explained(site, site.checkIns()::read);
-        if (endpoints.isEmpty() || stored.confirmed().isNone() || stored.refusal() != null) {
+        if (!Preparation.explained(site, () -> needsResponse(site))) {
             return;
         }
         while (!respondsTo(CheckIn.look(site.entryOf(new JournalIdentity(0, 0))))) {
             whileWaiting.run();
         }
+    }
+
+    /**
+     * A directory that has never checked in may be an earlier state of one that has, so any journal that could serve
+     * needs a response. A stored refusal is one, and neither a drill nor an independent gateway is registered.
+     */
+    static boolean needsResponse(final Site site) {
+        final CheckInState stored = site.checkIns().read();
+        if (!site.hasSequencer() || stored.refusal() != null) {
+            return false;
+        }
+        if (!stored.confirmed().isNone()) {
+            return true;
+        }
+        if (stored.intent() == Intent.INDEPENDENT) {
+            return false;
+        }
+        return site.isReadable()
+                ? !site.stored().isDrill()
+                : site.stored().exists() || site.isMember() && Files.exists(new MemberFiles(site).prepared());
     }
 
     /** A refused login is a response, which the check itself reports. */

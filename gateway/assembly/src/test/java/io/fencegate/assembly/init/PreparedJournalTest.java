@@ -101,6 +101,17 @@ class PreparedJournalTest implements Registry {
         assertEquals(Intent.RESEED, site.checkIns().read().intent());
     }
 
+    @Test
+    void aMemberThatHasNeverCheckedInWaitsForTheSequencerUnlessItOnlyCopies() throws IOException {
+        assertTrue(StartChecks.needsResponse(site), "with a prepared journal");
+
+        Files.move(prepared, site.journal());
+        JournalRole.memberOf(1).store(site.journal());
+        assertTrue(StartChecks.needsResponse(site), "with a journal");
+
+        assertFalse(StartChecks.needsResponse(new Site(site.configuration(), site.directory(), OptionalInt.of(1))));
+    }
+
     private void serve(final long fence) {
         final CheckIn report = new CheckIn(
                 CheckIn.Kind.REPORT, registry.entries().get(0), 0, Stamp.NONE, new Stamp(1, 1), 1, 9, fence, 0, true);

@@ -33,7 +33,7 @@ class CheckInModelTest {
     private static final String TOKENS = "TokensAreAboveReportedFences";
     private static final String NO_PROOF = "NoFalseProof";
     private static final String PROOF = "LostStampsAreProof";
-    private static final String WAIT = "CheckedInServersWait";
+    private static final String WAIT = "ServersWait";
     private static final String ALL = String.join(
             " ", COVERED, NO_ALARM, ONE_COPY, REFUSED, NOT_DISPLACED, FLOORS, ADVICE, TOKENS, NO_PROOF, PROOF, WAIT);
 
@@ -78,7 +78,7 @@ class CheckInModelTest {
             new Rule("the next stamp proves nothing", NO_PROOF, new Scope(1, 0, "calm", 0, 2, 1)),
             new Rule("only the registered journal proves a rollback", NO_PROOF, new Scope(2, 0, "restore", 1, 4, 0)),
             new Rule(
-                    "a server that has checked in waits for a response",
+                    "a server waits for a response",
                     WAIT,
                     new Scope(1, 0, "default wait", 0, 1, 0)),
             new Rule("a report raises the sequencer's tokens", TOKENS, new Scope(1, 0, "rebuild", 1, 1, 1)),

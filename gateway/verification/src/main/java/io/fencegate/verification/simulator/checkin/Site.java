@@ -221,9 +221,7 @@ public final class Site {
                 whenDue(this::look);
             } else if (!hasResponse && session.refusal() != null) {
                 stopRefused();
-            } else if (!hasResponse
-                    && !hasCheckWait
-                    && !directory.state.confirmed().isNone()) {
+            } else if (!hasResponse && !hasCheckWait) {
                 context.counters().count(FaultKind.START_DEFERRED);
                 client.retry(this::look);
             } else {
