@@ -49,7 +49,7 @@ Init == /\ disk = [Empty EXCEPT !.kind = "original"] /\ saved = Empty
         /\ tickets = {} /\ faults = 0 /\ violated = {}
 
 -----------------------------------------------------------------------------
-\* NodeGuard, SequencerCreation and the service
+\* NodeGuard, Creation and the service
 
 MayStart == /\ disk.kind # "empty" \/ Broken = "an empty directory does not start"
             /\ disk.kind # "copy" \/ Broken = "a copy does not start"

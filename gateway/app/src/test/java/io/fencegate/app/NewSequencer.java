@@ -1,6 +1,6 @@
 package io.fencegate.app;
 
-import io.fencegate.assembly.role.SequencerCreation;
+import io.fencegate.assembly.role.Creation;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -28,7 +28,7 @@ final class NewSequencer {
     }
 
     static void declare(final Path directory) {
-        final SequencerCreation creation = new SequencerCreation(directory);
+        final Creation creation = new Creation(directory);
         if (!creation.hasLog()) {
             creation.request();
         }

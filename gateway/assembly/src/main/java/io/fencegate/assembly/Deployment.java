@@ -19,7 +19,7 @@ import io.fencegate.assembly.role.Gateways;
 import io.fencegate.assembly.role.LocalGateways;
 import io.fencegate.assembly.role.NodeGuard;
 import io.fencegate.assembly.role.OwnAddress;
-import io.fencegate.assembly.role.SequencerCreation;
+import io.fencegate.assembly.role.Creation;
 import io.fencegate.assembly.role.Sequencers;
 import io.fencegate.assembly.secret.Admissions;
 import io.fencegate.assembly.secret.SealKeyFile;
@@ -90,7 +90,7 @@ public final class Deployment {
         // 2. Start the nodes, each with its own media driver.
         final String ingress;
         if (node.isEmpty()) {
-            final SequencerCreation creation = new SequencerCreation(directory);
+            final Creation creation = new Creation(directory);
             final Path state = DataDirectory.sequencer(directory);
             ingress = Sequencers.launch(
                     configuration, state, keys, admission, () -> creation.require(configuration), components);
@@ -230,7 +230,7 @@ public final class Deployment {
     private String launchOwnSequencer(final SealKeyFile keys, final Floor floor, final String aeronDirectory) {
         final Admission admission = Admissions.ofSequencer(configuration, listener);
         final Path state = DataDirectory.sequencer(directory);
-        final SequencerCreation creation = new SequencerCreation(directory);
+        final Creation creation = new Creation(directory);
         if (floor.equals(Floor.NOTHING_LOST)) {
             Sequencers.guardOfAll(state).acceptCopies();
         }

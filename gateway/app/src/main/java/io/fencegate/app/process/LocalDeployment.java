@@ -2,7 +2,7 @@ package io.fencegate.app.process;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.assembly.role.SequencerCreation;
+import io.fencegate.assembly.role.Creation;
 import io.fencegate.codecs.internal.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ public final class LocalDeployment implements AutoCloseable {
 
     /** Creates the sequencer, starts it with the given options, and waits until it is ready. */
     public ServerProcess startNewSequencer(final String... options) {
-        new SequencerCreation(directory).request();
+        new Creation(directory).request();
         return startServer(
                 "sequencer",
                 Stream.concat(Stream.of("sequencer"), Stream.of(options)).toArray(String[]::new));

@@ -8,7 +8,7 @@ import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.init.Creation;
+import io.fencegate.assembly.init.HostBootstrap;
 import io.fencegate.codecs.text.NameText;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -64,7 +64,7 @@ public final class CreateCommand implements Callable<Integer> {
                             + configuration.get(Settings.SEQUENCER_MEMBERS).get(0));
         }
         final Path directory = options.directory(terminal);
-        new Creation(configuration, directory, 0).request();
+        new HostBootstrap(configuration, directory, 0).request();
         terminal.print(requested(directory, output.json()));
         terminal.printNotice("the cluster forms once fencegate server runs on all its hosts");
         return ExitCode.DONE.code();

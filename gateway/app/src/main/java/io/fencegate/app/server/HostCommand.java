@@ -14,7 +14,7 @@ import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.host.HostFiles;
 import io.fencegate.assembly.host.HostServer;
 import io.fencegate.assembly.host.HostSetup;
-import io.fencegate.assembly.init.Creation;
+import io.fencegate.assembly.init.HostBootstrap;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.restore.FloorReport;
@@ -168,7 +168,7 @@ public final class HostCommand extends ServerCommand {
             HostChecks.requireSameOrder(members, others);
             HostChecks.requireOwnData(directory, node);
         }
-        if (!new Creation(configuration, directory, node).isMember()) {
+        if (!new HostBootstrap(configuration, directory, node).isMember()) {
             HostChecks.requireSameSecret(ClusterSecret.fingerprint(configuration), others);
         }
         final HostSetup setup =

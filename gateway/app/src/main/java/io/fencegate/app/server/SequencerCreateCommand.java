@@ -4,7 +4,7 @@ import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.output.Terminal;
-import io.fencegate.assembly.role.SequencerCreation;
+import io.fencegate.assembly.role.Creation;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -44,7 +44,7 @@ public final class SequencerCreateCommand implements Callable<Integer> {
     public Integer call() {
         return options.run(terminal, output.json(), Map.of(), configuration -> {
             final Path directory = options.directory(terminal);
-            new SequencerCreation(directory).request();
+            new Creation(directory).request();
             terminal.print(CreateCommand.requested(directory, output.json()));
             terminal.printNotice("the sequencer forms once all its nodes run, and this is the directory of node 0");
             return ExitCode.DONE.code();

@@ -10,7 +10,7 @@ import io.fencegate.app.stat.GatewayLeader;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.Source;
-import io.fencegate.assembly.role.SequencerCreation;
+import io.fencegate.assembly.role.Creation;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.connection.FencegateConnection;
@@ -148,7 +148,7 @@ class LedgerIT {
         for (int member = 0; member < MEMBERS; member++) {
             startServer("gateway", "--node=" + member, "--floor=0");
         }
-        new SequencerCreation(directory).request();
+        new Creation(directory).request();
         startServer("sequencer", "--node=0");
         driver = EmbeddedDriver.launch();
         url = "fencegate://" + sequencer + "?timeout=1m&gateway=" + members + "&aeron-dir="

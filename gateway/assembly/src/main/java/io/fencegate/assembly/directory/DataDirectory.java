@@ -25,7 +25,7 @@ import java.nio.file.StandardOpenOption;
  * <pre>
  *   DIR/up.lock                locked while `up` runs
  *   DIR/server.lock            locked while `server` runs
- *   DIR/create.requested       from `server create` until the cluster has formed
+ *   DIR/create.requested       from `server create` or `sequencer create` until the cluster has formed
  *   DIR/driver.lock            locked while the media driver runs
  *   DIR/proxy0.lock            locked while a proxy runs
  *   DIR/endpoints.properties   the client settings; only while `up` runs

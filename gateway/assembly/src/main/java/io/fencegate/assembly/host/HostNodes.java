@@ -5,7 +5,7 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.control.HostList;
 import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.directory.DataDirectory;
-import io.fencegate.assembly.init.Creation;
+import io.fencegate.assembly.init.HostBootstrap;
 import io.fencegate.assembly.init.Preparation;
 import io.fencegate.assembly.init.StartChecks;
 import io.fencegate.assembly.process.Components;
@@ -173,7 +173,7 @@ final class HostNodes implements AutoCloseable {
                 node);
 
         // 2. Start the sequencer node. A new cluster forms only if the operator has asked for it on the first host.
-        final Creation creation = new Creation(settings, directory, node);
+        final HostBootstrap bootstrap = new HostBootstrap(settings, directory, node);
         final Optional<SealKeyFile> keys = SealKeyFile.configured(settings);
         final Admission admission = Admissions.ofSequencer(settings, setup.listener());
         sequencer = Sequencers.startNode(
@@ -182,12 +182,12 @@ final class HostNodes implements AutoCloseable {
                 DataDirectory.sequencer(directory),
                 keys.<SealKey.Source>map(file -> file::all).orElseGet(SealKey.Source::of),
                 admission,
-                new Sequencers.Joining(creation, addresses.ofSequencer(), true),
+                new Sequencers.Joining(bootstrap, addresses.ofSequencer(), true),
                 components);
 
         // 3. Do the work of init. Only the operator's request creates a journal, whatever clients have done so far.
         if (!isFounding) {
-            initialize(site, creation);
+            initialize(site, bootstrap);
         }
 
         // 4. Start the member and its check-ins, and wait for both clusters.
@@ -202,7 +202,7 @@ final class HostNodes implements AutoCloseable {
         checks.startReports();
         Sequencers.awaitReady(sequencer, settings, components);
         Admissions.report(admission, setup.listener());
-        creation.complete();
+        bootstrap.complete();
         RestoreInfoWriter.start(
                 directory, () -> configuration.get(Settings.SEQUENCER_MEMBERS), sequencer::counters, components);
 
@@ -216,13 +216,13 @@ final class HostNodes implements AutoCloseable {
         return settings.with(Map.of(Settings.GATEWAY_WARM_UP, "0"), "a resize");
     }
 
-    private void initialize(final Site site, final Creation creation) {
-        creation.finishRestore(sequencer, components);
+    private void initialize(final Site site, final HostBootstrap bootstrap) {
+        bootstrap.finishRestore(sequencer, components);
         if (node == 0 && !site.stored().exists()) {
             Sequencers.awaitReady(sequencer, site.configuration(), components);
         }
         try {
-            if (creation.createsJournal()) {
+            if (bootstrap.createsJournal()) {
                 Preparation.run(site, Floor.NOTHING_LOST, false, CREATION_WAIT, setup.checkWait(), setup.listener());
             } else if (site.stored().exists()) {
                 Preparation.run(site, Floor.NOT_GIVEN, false, CREATION_WAIT, setup.checkWait(), setup.listener());

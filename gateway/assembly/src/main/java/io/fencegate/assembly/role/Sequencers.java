@@ -209,7 +209,7 @@ public final class Sequencers {
             final SealKey.Source keys,
             final Admission admission,
             final Components components) {
-        final SequencerCreation creation = new SequencerCreation(directory);
+        final Creation creation = new Creation(directory);
         final Joining joining =
                 new Joining(() -> node == 0 ? creation.obstacle(configuration) : "", Topology.FIXED, false);
         final Path state = DataDirectory.sequencer(directory);

@@ -3,7 +3,7 @@ package io.fencegate.verification.network;
 import io.aeron.CncFileDescriptor;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.role.SequencerCreation;
+import io.fencegate.assembly.role.Creation;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.Shell;
@@ -130,7 +130,7 @@ final class NetworkDeployment {
         command.addAll(options);
         final Disk disk = new Disk(ROOT.resolve(name), platform.images());
         if (service == Service.SEQUENCER && host == 0) {
-            new SequencerCreation(disk.root()).request();
+            new Creation(disk.root()).request();
         }
         final Path directory = disk.root().resolve(service + "/node" + host);
         return supervisor().add(new Member(host, disk, directory, deployment.logs(), command, List.of()));

@@ -3,7 +3,7 @@ package io.fencegate.verification.upgrade;
 import static io.fencegate.verification.upgrade.LoopbackHosts.THIS_RELEASE;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.assembly.role.SequencerCreation;
+import io.fencegate.assembly.role.Creation;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,7 +75,7 @@ class ReleasedHostSamplesTest extends ReleasedHostSamples {
         unpack("backup");
         final Path restored = directory.resolve("restored");
 
-        new SequencerCreation(hosts.data(0)).request();
+        new Creation(hosts.data(0)).request();
         hosts.start(THIS_RELEASE, "sequencer", 0, 1, 2);
         call("", "restore", directory.resolve("backups").toString(), "--dir=" + restored);
         call("", "journal", "import", restored.toString(), "--dir=" + hosts.data(0));

@@ -6,7 +6,7 @@ import io.fencegate.app.Fencegate;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.role.SequencerCreation;
+import io.fencegate.assembly.role.Creation;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.server.SupervisedServer;
@@ -67,7 +67,7 @@ public final class PackagedDeployment extends TestDeployment {
     /** Starts a sequencer of one node on loopback with further options, without waiting for it. */
     public SupervisedServer startSequencer(final List<String> options) {
         final List<String> settings = options(Map.of(Settings.SEQUENCER_MEMBERS.name(), SEQUENCER.members()));
-        final SequencerCreation creation = new SequencerCreation(sequencerDirectory());
+        final Creation creation = new Creation(sequencerDirectory());
         if (!creation.hasLog()) {
             creation.request();
         }

@@ -6,7 +6,7 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.Source;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.driver.SharedMemory;
-import io.fencegate.assembly.role.SequencerCreation;
+import io.fencegate.assembly.role.Creation;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.verification.harness.JournalDirectories;
@@ -64,7 +64,7 @@ final class LoopbackDeployment {
         memory = createMemoryDirectory();
         deployment.processes().removeAtEnd(memory);
         final List<String> members = options(Map.of(Settings.SEQUENCER_MEMBERS.name(), nodeAddresses.members()));
-        new SequencerCreation(deployment.processes().directory()).request();
+        new Creation(deployment.processes().directory()).request();
         nodes = IntStream.range(0, NODES)
                 .mapToObj(id -> deployment.server("node " + id, "sequencer", "--node", id, members))
                 .toList();

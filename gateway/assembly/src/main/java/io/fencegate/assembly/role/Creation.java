@@ -12,15 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The operator's request for a new sequencer that runs without {@code fencegate server}. It is the file
- * {@code sequencer/create.requested} in the data directory of node 0. A sequencer needs all its nodes to form, so empty
- * directories never pass for a new one. A grant delay takes the place of the request.
+ * The operator's request for a new sequencer, from {@code server create} or {@code sequencer create}. It is the file
+ * {@code create.requested} in the data directory of node 0. A sequencer needs all its nodes to form, so empty directories
+ * never pass for a new one. For a sequencer without {@code fencegate server}, a grant delay takes the place of the request.
  *
  * <p>Thread-safe.
  *
  * @param directory the data directory
  */
-public record SequencerCreation(Path directory) {
+public record Creation(Path directory) {
     private static final String REQUEST = "create.requested";
 
     /** {@code up} needs no request for its first sequencer, and leaves this file in the data directory. */
@@ -39,21 +39,26 @@ public record SequencerCreation(Path directory) {
         }
         DataDirectory.requireNoBackup(directory);
         try {
-            new JournalDirectory(state()).make();
+            new JournalDirectory(directory).make();
         } catch (final IOException unusable) {
             throw DataDirectory.unusable(directory, unusable);
         }
-        DataDirectory.mark(state(), REQUEST);
+        DataDirectory.mark(directory, REQUEST);
+    }
+
+    /** Returns whether the request is stored. */
+    public boolean isRequested() {
+        return Files.exists(directory.resolve(REQUEST));
     }
 
     /** Returns whether any node in the directory has a log. */
     public boolean hasLog() {
-        return NodeGuard.nodesIn(state()).stream().anyMatch(NodeGuard::hasLog);
+        return NodeGuard.nodesIn(DataDirectory.sequencer(directory)).stream().anyMatch(NodeGuard::hasLog);
     }
 
     /** Returns why no new sequencer may form now, as the end of a sentence about node 0, or an empty string. */
     public String obstacle(final Configuration configuration) {
-        if (configuration.get(Settings.SEQUENCER_GRANT_DELAY) > 0 || Files.exists(state().resolve(REQUEST))) {
+        if (configuration.get(Settings.SEQUENCER_GRANT_DELAY) > 0 || isRequested()) {
             return "";
         }
         return "has no log. If this sequencer is new, run: fencegate sequencer create --dir " + directory
@@ -85,15 +90,11 @@ public record SequencerCreation(Path directory) {
     /** Removes the request, once the sequencer has formed. */
     public void complete() {
         try {
-            if (Files.deleteIfExists(state().resolve(REQUEST))) {
-                SyncedFile.sync(state());
+            if (Files.deleteIfExists(directory.resolve(REQUEST))) {
+                SyncedFile.sync(directory);
             }
         } catch (final IOException unusable) {
             throw DataDirectory.unusable(directory, unusable);
         }
-    }
-
-    private Path state() {
-        return DataDirectory.sequencer(directory);
     }
 }

@@ -8,28 +8,24 @@ import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.restore.RestoreRequest;
+import io.fencegate.assembly.role.Creation;
 import io.fencegate.assembly.role.Sequencers;
 import io.fencegate.cluster.LateAdvice;
 import io.fencegate.cluster.membership.DirectoryState;
 import io.fencegate.cluster.membership.Membership;
-import io.fencegate.codecs.internal.SyncedFile;
-import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.sequencer.SequencerNode;
 import io.fencegate.sequencer.bootstrap.BootstrapPolicy;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalInt;
 
 /**
- * The operator's request for a new cluster, which is the file {@code create.requested} in the data directory of the first
- * host. Without it that host lets no sequencer form, and creates no journal. A cluster needs all its hosts to form, so
- * empty directories never pass for a new one. A {@link RestoreRequest} on any host takes the place of that file.
+ * Says when a host of {@code fencegate server} lets a new cluster form. The first host needs the operator's
+ * {@link Creation} request, without which it also creates no journal. A {@link RestoreRequest} on any host takes its place.
  *
  * <p>Thread-safe.
  */
-public final class Creation implements BootstrapPolicy {
-    private static final String NAME = "create.requested";
+public final class HostBootstrap implements BootstrapPolicy {
     private static final String NO_LOG =
             "has a gateway's data but no sequencer log, which it copies from the other hosts";
     private static final String REBUILD_ADVICE =
@@ -42,15 +38,17 @@ public final class Creation implements BootstrapPolicy {
     private final Path directory;
     private final int node;
     private final LateAdvice wait = new LateAdvice();
+    private final Creation creation;
     private final RestoreRequest restore;
     private volatile long ownDelayMs;
     private volatile long delayOfAllMs = UNKNOWN;
 
     /** Refers to the requests in a host's data directory. Only host 0 may ask for an empty cluster. */
-    public Creation(final Configuration configuration, final Path directory, final int node) {
+    public HostBootstrap(final Configuration configuration, final Path directory, final int node) {
         this.node = node;
         this.configuration = configuration;
         this.directory = directory;
+        creation = new Creation(directory);
         restore = new RestoreRequest(site());
         ownDelayMs = restore.delayMs(this::isMember);
     }
@@ -76,12 +74,7 @@ public final class Creation implements BootstrapPolicy {
         if (lacksGrantDelay()) {
             throw new AssemblyException(FailureKind.REFUSED, "this host " + NO_LOG + REBUILD_ADVICE);
         }
-        try {
-            new JournalDirectory(directory).make();
-        } catch (final IOException unusable) {
-            throw DataDirectory.unusable(directory, unusable);
-        }
-        DataDirectory.mark(directory, NAME);
+        creation.request();
     }
 
     /** Returns whether the host's sequencer node has the log of a cluster. */
@@ -97,7 +90,7 @@ public final class Creation implements BootstrapPolicy {
             return "";
         }
         if (delayOfAllMs >= 0) {
-            return hasServed() || isRequested()
+            return hasServed() || creation.isRequested()
                     ? "keeps the restored cluster from forming, because this host has data or was declared new: stop"
                             + " it, move " + directory + " away, and start it again"
                     : "";
@@ -105,7 +98,7 @@ public final class Creation implements BootstrapPolicy {
         if (lacksGrantDelay()) {
             return wait.appendTo(NO_LOG, REBUILD_ADVICE);
         }
-        if (node != 0 || isRequested()) {
+        if (node != 0 || creation.isRequested()) {
             return "";
         }
         return configuration.get(Settings.SEQUENCER_MEMBERS).size() == 1
@@ -156,24 +149,14 @@ public final class Creation implements BootstrapPolicy {
 
     /** Returns whether the host is to create the journal of a gateway that is known to be new. */
     public boolean createsJournal() {
-        return node == 0 && isRequested() && !hasServed();
+        return node == 0 && creation.isRequested() && !hasServed();
     }
 
     /** Removes the request, once the host belongs to a cluster. */
     public void complete() {
         ownDelayMs = NO_RESTORE;
         restore.join(NO_RESTORE);
-        try {
-            if (Files.deleteIfExists(directory.resolve(NAME))) {
-                SyncedFile.sync(directory);
-            }
-        } catch (final IOException unusable) {
-            throw DataDirectory.unusable(directory, unusable);
-        }
-    }
-
-    private boolean isRequested() {
-        return Files.exists(directory.resolve(NAME));
+        creation.complete();
     }
 
     private boolean hasServed() {
