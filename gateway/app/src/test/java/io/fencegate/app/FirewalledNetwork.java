@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.util.Map;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -71,10 +72,9 @@ final class FirewalledNetwork implements AutoCloseable {
         command.addAll(FencegateJvm.command());
         command.addAll(args);
         final Path log = Files.createTempFile(directory, "command", ".log");
-        final Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+        final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+        builder.environment().putAll(Keyless.environmentOf(args, Map.of()));
+        final Process process = builder.start();
         processes.add(process);
         return new Command(process, log);
     }

@@ -1,5 +1,6 @@
 package io.fencegate.app;
 
+import java.util.List;
 import io.fencegate.app.output.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -31,7 +32,7 @@ record InProcess(int exitCode, String out, String err) {
     }
 
     static InProcess run(final String... args) {
-        return run(Map.of(), "", args);
+        return run(Keyless.environmentOf(List.of(args), Map.of()), "", args);
     }
 
     /** Behind a pipe whose reader has gone. */

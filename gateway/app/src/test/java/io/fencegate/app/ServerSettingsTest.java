@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,6 +86,21 @@ class ServerSettingsTest {
         assertEquals(2, refused.exitCode(), refused::err);
         assertTrue(refused.err().contains(reason), refused::err);
         assertFalse(Files.exists(directory.resolve("data")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sequencer",
+                "sequencer --node 0 --set sequencer.members=127.0.0.1:13110",
+                "gateway",
+                "gateway --node 0 --set journal.durability=replicated --set gateway.members=" + MEMBERS
+            })
+    void aSeparateRoleDoesNotStartWithoutASealKey(final String args) {
+        final InProcess refused = InProcess.run(Map.of(), "", (args + " --dir " + directory).split(" "));
+
+        assertEquals(2, refused.exitCode(), refused::err);
+        assertTrue(refused.err().contains("seal.key.file is not set"), refused::err);
     }
 
     @Test

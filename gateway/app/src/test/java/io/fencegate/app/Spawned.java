@@ -57,7 +57,7 @@ final class Spawned implements AutoCloseable {
         command.addAll(List.of(args));
         final Path err = Files.createTempFile(directory, "err", ".log");
         final ProcessBuilder builder = new ProcessBuilder(command).redirectError(err.toFile());
-        builder.environment().putAll(variables);
+        builder.environment().putAll(Keyless.environmentOf(List.of(args), variables));
         return new Spawned(builder.start(), err);
     }
 

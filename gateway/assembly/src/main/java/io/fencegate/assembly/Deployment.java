@@ -126,7 +126,7 @@ public final class Deployment {
         final Optional<Pinning> pinning = Pinning.ofSingle(configuration);
         final String aeronDirectory =
                 Drivers.directory(configuration, directory).toString();
-        final Optional<SealKeyFile> keys = SealKeyFile.configured(configuration);
+        final Optional<SealKeyFile> keys = SealKeyFile.ofRole(configuration);
 
         // 2. Check the journal against the sequencer's registry.
         final StartChecks checks = startChecks(OptionalInt.empty(), checkWait);
@@ -154,11 +154,12 @@ public final class Deployment {
      * @param checkWait how long to wait for the sequencer's registry before going on without it; empty for no limit
      */
     public ServerEndpoints startMember(final int node, final Floor floor, final Optional<Duration> checkWait) {
-        // 1. Validate the data directory, the member's address and the cores.
+        // 1. Validate the data directory, the member's address and the cores, and find the seal keys.
         PartitionDirectories.requireOneGateway(directory);
         final Configuration bound = OwnAddress.awaitOfNode(configuration, Settings.GATEWAY_MEMBERS, node, components);
         final GatewayMembers member = GatewayMembers.one(bound, directory, listener, node);
         final Optional<Pinning> pinning = Pinning.ofMember(configuration, node);
+        final Optional<SealKeyFile> keys = SealKeyFile.ofRole(configuration);
 
         // 2. Check the member against the sequencer's registry, and start it and its check-ins.
         final NodeGuard guard = new NodeGuard(List.of(GatewayDirectory.member(directory, node)), NodeGuard.REFOUND);
@@ -167,7 +168,7 @@ public final class Deployment {
         }
         final StartChecks checks = startChecks(OptionalInt.of(node), checkWait);
         final String channel = member.launch(
-                SealKeyFile.configured(configuration), floor, checks, Pinning.placement(pinning), components);
+                keys, floor, checks, Pinning.placement(pinning), components);
         checks.startReports();
         guard.keepOriginal(components);
 
@@ -258,7 +259,7 @@ public final class Deployment {
     }
 
     private SealKey.Source sequencerKeys() {
-        return SealKeyFile.configured(configuration)
+        return SealKeyFile.ofRole(configuration)
                 .<SealKey.Source>map(file -> file::all)
                 .orElseGet(SealKey.Source::of);
     }

@@ -30,6 +30,7 @@ public record FencegateCluster(List<String> launcher) {
                 "--attached",
                 "--profile=" + PROFILE,
                 "--dir=" + directory,
+                "--set=seal.required=false",
                 "--set=journal.durability=replicated",
                 "--set=gateway.members="
                         + ports.stream().map(port -> "localhost:" + port).collect(Collectors.joining(","))));

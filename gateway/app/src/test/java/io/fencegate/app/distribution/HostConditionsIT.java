@@ -100,6 +100,8 @@ class HostConditionsIT {
         assumeTrue(Tool.exists("ip") && Files.exists(Path.of("/proc/net/if_inet6")), "SKIPPED: needs ip and IPv6");
         assertEquals("one\n", run("""
             ip link set lo up
+            fencegate keygen seal.key >/dev/null
+            export FENCEGATE_SEAL_KEY_FILE="$PWD/seal.key"
             fencegate sequencer create >/dev/null
             serve sequencer --node 0 --set 'sequencer.members=[::1]:9000'
             serve driver

@@ -286,7 +286,14 @@ public final class Settings {
             Readers.optional(Readers.path()),
             "Seal key file, shared by the sequencer and its gateways (see fencegate keygen). Empty:"
                     + " fencegate up uses seal.key under --dir, creating it if needed;"
-                    + " other roles run without a key.");
+                    + " see seal.required for the other roles.");
+
+    public static final Setting<Boolean> SEAL_REQUIRED = new Setting<>(
+            "seal.required",
+            "true",
+            Readers.bool(),
+            "If false, fencegate sequencer and fencegate gateway start without a seal key. Any token then raises a"
+                    + " fence, even a mistyped one or one of another deployment, and locks the holders out.");
 
     public static final Setting<Optional<Path>> MEMORY_DIRECTORY = new Setting<>(
             "memory.directory",
@@ -607,6 +614,7 @@ public final class Settings {
                 FENCES_CAPACITY,
                 FENCES_NAMES_LENGTH,
                 SEAL_KEY_FILE,
+                SEAL_REQUIRED,
                 MEMORY_DIRECTORY,
                 SEQUENCER_NODES,
                 SEQUENCER_MEMBERS,
