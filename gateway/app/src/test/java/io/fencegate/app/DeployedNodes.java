@@ -141,7 +141,13 @@ final class DeployedNodes implements AutoCloseable {
 
     private ChildProcess launch(final int node) {
         return stage.launchServer(
-                "node" + node, "sequencer", "--node", Integer.toString(node), "--config", file.toString(), "--set=seal.required=false");
+                "node" + node,
+                "sequencer",
+                "--node",
+                Integer.toString(node),
+                "--config",
+                file.toString(),
+                "--set=seal.required=false");
     }
 
     private void awaitCaughtUp(final int node) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.util.Map;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** A private network namespace whose firewall admits only the given UDP ports and replies, and the commands run in it. */
 final class FirewalledNetwork implements AutoCloseable {
@@ -72,7 +72,8 @@ final class FirewalledNetwork implements AutoCloseable {
         command.addAll(FencegateJvm.command());
         command.addAll(args);
         final Path log = Files.createTempFile(directory, "command", ".log");
-        final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+        final ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().putAll(Keyless.environmentOf(args, Map.of()));
         final Process process = builder.start();
         processes.add(process);

@@ -14,12 +14,12 @@ import io.fencegate.assembly.registry.SequencerRegistry;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.assembly.role.Creation;
 import io.fencegate.assembly.role.GatewayMembers;
 import io.fencegate.assembly.role.Gateways;
 import io.fencegate.assembly.role.LocalGateways;
 import io.fencegate.assembly.role.NodeGuard;
 import io.fencegate.assembly.role.OwnAddress;
-import io.fencegate.assembly.role.Creation;
 import io.fencegate.assembly.role.Sequencers;
 import io.fencegate.assembly.secret.Admissions;
 import io.fencegate.assembly.secret.SealKeyFile;
@@ -167,8 +167,7 @@ public final class Deployment {
             guard.awaitCurrent(configuration.get(Settings.GATEWAY_MEMBERS), node, "gateway", components);
         }
         final StartChecks checks = startChecks(OptionalInt.of(node), checkWait);
-        final String channel = member.launch(
-                keys, floor, checks, Pinning.placement(pinning), components);
+        final String channel = member.launch(keys, floor, checks, Pinning.placement(pinning), components);
         checks.startReports();
         guard.keepOriginal(components);
 

@@ -7,7 +7,6 @@ import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.TokenText;
-import io.fencegate.assembly.start.StartDecision;
 import io.fencegate.assembly.start.StartDecision.Ask;
 import io.fencegate.assembly.start.StartDecision.CopyWithoutFloor;
 import io.fencegate.assembly.start.StartDecision.Create;
@@ -155,7 +154,9 @@ final class GatewayStart {
         standing = checkOf(first).look();
         return standing.map(found -> new Registered(
                         found.progress().tokenHighest(),
-                        Optional.ofNullable(found.known()).map(JournalEntry::floor).orElse(Registered.UNKNOWN.floor())))
+                        Optional.ofNullable(found.known())
+                                .map(JournalEntry::floor)
+                                .orElse(Registered.UNKNOWN.floor())))
                 .orElse(Registered.UNKNOWN);
     }
 

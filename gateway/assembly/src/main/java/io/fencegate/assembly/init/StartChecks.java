@@ -1,6 +1,5 @@
 package io.fencegate.assembly.init;
 
-import java.nio.file.Files;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
@@ -21,6 +20,7 @@ import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalIdentity;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -35,7 +35,12 @@ public record StartFacts(Request request, List<Directory> directories, Responses
      * @param fenceHighest the highest fence in the journal's files, or 0
      * @param member {@link Member#NONE} for a single gateway
      */
-    public record Directory(boolean hasJournal, boolean isIdentified, Optional<Journal> journal, LongSupplier fenceHighest, Member member) {}
+    public record Directory(
+            boolean hasJournal,
+            boolean isIdentified,
+            Optional<Journal> journal,
+            LongSupplier fenceHighest,
+            Member member) {}
 
     /**
      * A journal that can be read.
@@ -45,11 +50,7 @@ public record StartFacts(Request request, List<Directory> directories, Responses
      * @param isCopy whether a single gateway's files were copied since it last ran
      * @param isCeilingDamaged whether a single gateway's token ceiling cannot be read
      */
-    public record Journal(
-            long storedFloor,
-            LongSupplier position,
-            boolean isCopy,
-            boolean isCeilingDamaged) {}
+    public record Journal(long storedFloor, LongSupplier position, boolean isCopy, boolean isCeilingDamaged) {}
 
     /**
      * What only a member has.

@@ -103,7 +103,8 @@ public final class StartRules {
         if (journal.isCopy() && hasFenceAbove(0, given)) {
             return new FloorBelowOwnFence(0, given);
         }
-        return withObjections(objections -> objections.isEmpty() ? new Serve(given) : objectedSingle(objections.get(0)));
+        return withObjections(
+                objections -> objections.isEmpty() ? new Serve(given) : objectedSingle(objections.get(0)));
     }
 
     private StartDecision objectedSingle(final Objection objection) {
@@ -121,8 +122,9 @@ public final class StartRules {
                     .filter(index -> objections.get(index) == Objection.ROLLED_BACK
                             && directories.get(index).member().hasServed())
                     .toList();
-            final List<Integer> refused =
-                    objected.stream().filter(index -> !rolledBack.contains(index)).toList();
+            final List<Integer> refused = objected.stream()
+                    .filter(index -> !rolledBack.contains(index))
+                    .toList();
             return members(rolledBack, refused);
         });
     }
@@ -147,7 +149,8 @@ public final class StartRules {
         }
         for (final int index : readable()) {
             final long token = Math.max(
-                    given.token(), directories.get(index).member().floorPending().getAsLong());
+                    given.token(),
+                    directories.get(index).member().floorPending().getAsLong());
             if (token > journalOf(index).storedFloor()) {
                 return new FloorForOneMember(index, token);
             }
@@ -180,7 +183,8 @@ public final class StartRules {
 
     /** Floor 0 claims that no fence is lost, and not that it is above all of them. */
     private boolean hasFenceAbove(final int index, final Floor floor) {
-        return floor.token() > 0 && floor.token() < directories.get(index).fenceHighest().getAsLong();
+        return floor.token() > 0
+                && floor.token() < directories.get(index).fenceHighest().getAsLong();
     }
 
     private static boolean canVote(final Directory directory) {

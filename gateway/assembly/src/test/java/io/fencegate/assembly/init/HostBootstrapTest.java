@@ -41,6 +41,7 @@ class HostBootstrapTest {
     private HostBootstrap firstHostOf(final String nodes, final String members) {
         final List<String> settings =
                 List.of("sequencer.members=" + nodes, "gateway.members=" + members, "journal.durability=replicated");
-        return new HostBootstrap(Configuration.of(Settings.all(), List.of(Source.texts("test", settings))), directory, 0);
+        return new HostBootstrap(
+                Configuration.of(Settings.all(), List.of(Source.texts("test", settings))), directory, 0);
     }
 }

@@ -53,7 +53,8 @@ class StartRulesTest {
             final String questions,
             final String expected) {
         final Request request = requestOf(new Words(command));
-        final List<Words> cells = Stream.of(directories.split(";")).map(Words::new).toList();
+        final List<Words> cells =
+                Stream.of(directories.split(";")).map(Words::new).toList();
         final List<Directory> known = cells.stream()
                 .map(words -> directoryOf(words, request.isReplicated()))
                 .toList();

@@ -42,7 +42,7 @@ class CheckInModelTest {
             new Exploration(new Scope(1, 0, "late request, rebuild, roll back", 1, 2, 1), 5_000),
             new Exploration(new Scope(2, 0, "copy", 1, 2, 1), 7_000),
             new Exploration(new Scope(1, 0, "late request, rebuild, roll back", 1, 3, 1), 12_000),
-            new Exploration(new Scope(1, 1, "copy, default wait", 2, 3, 1), 2_700),
+            new Exploration(new Scope(1, 1, "copy, default wait", 2, 3, 1), 2_600),
             new Exploration(new Scope(2, 0, "restore", 1, 2, 1), 10_000),
             new Exploration(new Scope(2, 0, "copy, rebuild", 2, 2, 1), 50_000),
             new Exploration(new Scope(1, 1, "copy, replace, roll back", 3, 2, 1), 17_000),
