@@ -35,7 +35,14 @@ final class EpsilonGateway implements AutoCloseable {
         try {
             driver = deployment.startServer("driver", "driver");
             final List<String> main = List.of(
-                    Fencegate.class.getName(), "gateway", "--floor", "0", "--set=seal.required=false", "--attached", "--dir", directory.toString());
+                    Fencegate.class.getName(),
+                    "gateway",
+                    "--floor",
+                    "0",
+                    "--set=seal.required=false",
+                    "--attached",
+                    "--dir",
+                    directory.toString());
             gateway = deployment.awaitServer(deployment.launchWorker("gateway", flags(), main));
         } catch (final RuntimeException failed) {
             deployment.close();

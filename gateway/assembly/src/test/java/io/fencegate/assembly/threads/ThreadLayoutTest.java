@@ -99,7 +99,7 @@ class ThreadLayoutTest {
         assertTrue(message.contains("core=2 threads=gate-line,"), message);
         assertInstanceOf(
                 BusySpinIdleStrategy.class,
-                ThreadLayout.of(configured(apart), cores(8)).line().get());
+                ThreadLayout.of(configured(apart), cores(8)).eventLoop().get());
     }
 
     @Test

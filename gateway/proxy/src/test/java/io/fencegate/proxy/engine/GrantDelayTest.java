@@ -44,7 +44,8 @@ class GrantDelayTest {
 
     @BeforeEach
     void start(@TempDir final Path directory) throws IOException {
-        servers = new SecuredServers(directory, 1, CredentialBook.NONE, CredentialBook.NONE, Floor.NONE, LONG_MS);
+        servers =
+                new SecuredServers(directory, 1, CredentialBook.NONE, CredentialBook.NONE, Floor.NOTHING_LOST, LONG_MS);
         operator = FencegateClient.connect(servers.clientConfig());
     }
 

@@ -77,10 +77,7 @@ class CheckInModelTest {
                     new Scope(1, 0, "restore, rebuild", 2, 0, 2)),
             new Rule("the next stamp proves nothing", NO_PROOF, new Scope(1, 0, "calm", 0, 2, 1)),
             new Rule("only the registered journal proves a rollback", NO_PROOF, new Scope(2, 0, "restore", 1, 4, 0)),
-            new Rule(
-                    "a server waits for a response",
-                    WAIT,
-                    new Scope(1, 0, "default wait", 0, 1, 0)),
+            new Rule("a server waits for a response", WAIT, new Scope(1, 0, "default wait", 0, 1, 0)),
             new Rule("a report raises the sequencer's tokens", TOKENS, new Scope(1, 0, "rebuild", 1, 1, 1)),
             new Rule(
                     "so does that of a journal which the sequencer has lost",
