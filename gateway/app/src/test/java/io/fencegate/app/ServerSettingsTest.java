@@ -32,7 +32,7 @@ class ServerSettingsTest {
         for (final String line : List.of(
                 "sequencer.members=127.0.0.1:13110,127.0.0.2:14000,127.0.0.3:13110 ",
                 "gateway.members=127.0.0.1:13140,127.0.0.2:14030,127.0.0.3:13140 ",
-                "journal.durability=replicated ",
+                "journal.durability=replicated",
                 "seal.key.file=s ",
                 "sequencer.credentials.file=s ",
                 "gateway.credentials.file=s ",
@@ -94,7 +94,8 @@ class ServerSettingsTest {
                 "sequencer",
                 "sequencer --node 0 --set sequencer.members=127.0.0.1:13110",
                 "gateway",
-                "gateway --node 0 --set journal.durability=replicated --set gateway.members=" + MEMBERS
+                "gateway --node 0 --set journal.durability=replicated"
+                        + " --set gateway.members=127.0.0.1:13140,127.0.0.2:13140,127.0.0.3:13140"
             })
     void aSeparateRoleDoesNotStartWithoutASealKey(final String args) {
         final InProcess refused = InProcess.run(Map.of(), "", (args + " --dir " + directory).split(" "));
