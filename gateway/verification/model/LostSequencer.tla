@@ -7,7 +7,8 @@
 (* An empty directory and a copy do not start. A disk snapshot does, and   *)
 (* serves until a client presents a ticket that it has never issued. Any   *)
 (* ticket may be presented at any time, also a forged one. The process     *)
-(* stores the proof and stops in a later step, and may grant until then.   *)
+(* stores the proof and stops in later steps, and may grant until then.    *)
+(* After a crash in between, its replay finds the proof again.             *)
 (*                                                                         *)
 (* A token is a term and a serial. In the clock range, a term stands for   *)
 (* the rounds that an election skips. A restore's floor is above all       *)
@@ -37,9 +38,10 @@ Tokens == Token(0, 1)..Token(TermMax, SerialMax)
 Unless(condition, property) == IF condition THEN {} ELSE {property}
 
 \* `kind` is "original", "restoring", "copy" or "empty". `isLost` is the file state.lost.
+\* `logsProof` says that a proof is in the log, after its snapshot and after ProofMark.
 \* The rest is history: the tokens that the log has issued, and what has happened to the directory.
-Empty == [kind |-> "empty", term |-> -1, serial |-> 0, isLost |-> FALSE,
-          issued |-> {}, wasRolledBack |-> FALSE, hasStopped |-> FALSE]
+Empty == [kind |-> "empty", term |-> -1, serial |-> 0, isLost |-> FALSE, logsProof |-> FALSE,
+          issued |-> {}, wasRolledBack |-> FALSE, wasProven |-> FALSE, hasStopped |-> FALSE]
 
 Peek == Token(disk.term, disk.serial + 1)
 IsRestoring == disk.kind = "restoring"
@@ -66,7 +68,8 @@ Elect == /\ running \/ MayStart
                     THEN gaps
                     ELSE gaps \cup {t \in Tokens : /\ t < Token(disk.term + 1, 1)
                                                    /\ t >= Peek \/ Broken = "a gap starts at the next token"}
-         /\ UNCHANGED <<saved, hasProof, tickets, faults, violated>>
+         /\ hasProof' = (hasProof \/ (disk.logsProof /\ ~(Broken = "a replay finds the proof")))
+         /\ UNCHANGED <<saved, tickets, faults, violated>>
 
 Grant == /\ running /\ ~IsRestoring /\ disk.serial < SerialMax
          /\ disk' = [disk EXCEPT !.serial = @ + 1, !.issued = @ \cup {Peek}]
@@ -82,12 +85,23 @@ IsProof(t) == /\ t \in tickets \/ Broken = "a proof is sealed"
 
 Present == /\ running /\ \E t \in Tokens : IsProof(t)
            /\ hasProof' = TRUE
-           /\ UNCHANGED <<disk, saved, running, gaps, tickets, faults, violated>>
+           /\ disk' = [disk EXCEPT !.logsProof = TRUE, !.wasProven = TRUE]
+           /\ UNCHANGED <<saved, running, gaps, tickets, faults, violated>>
+
+\* The service thread stores the proof, so no snapshot precedes that.
+Snapshot == /\ running
+            /\ ~hasProof \/ disk.isLost \/ Broken = "the proof is stored before a snapshot"
+            /\ disk' = [disk EXCEPT !.logsProof = FALSE]
+            /\ UNCHANGED <<saved, running, gaps, hasProof, tickets, faults, violated>>
+
+Store == /\ hasProof /\ disk' = [disk EXCEPT !.isLost = TRUE, !.logsProof = FALSE]
+         /\ UNCHANGED <<saved, running, gaps, hasProof, tickets, faults, violated>>
 
 Kill == running' = FALSE /\ gaps' = {} /\ hasProof' = FALSE
 
 Stop == /\ hasProof /\ Kill
-        /\ disk' = [disk EXCEPT !.isLost = ~(Broken = "the proof is stored"), !.hasStopped = TRUE]
+        /\ disk.isLost \/ Broken = "the proof is stored"
+        /\ disk' = [disk EXCEPT !.hasStopped = TRUE]
         /\ UNCHANGED <<saved, tickets, faults, violated>>
 
 Crash == running /\ Kill /\ UNCHANGED <<disk, saved, tickets, faults, violated>>
@@ -116,7 +130,7 @@ CompleteRestore ==
         /\ disk' = [disk EXCEPT !.kind = "original", !.term = term]
     /\ UNCHANGED <<saved, running, gaps, hasProof, tickets, faults, violated>>
 
-Next == \/ Elect \/ Grant \/ Present \/ Stop \/ Crash
+Next == \/ Elect \/ Grant \/ Present \/ Snapshot \/ Store \/ Stop \/ Crash
         \/ Save \/ Lose \/ PutBackCopy \/ RollBack \/ Restore \/ CompleteRestore
 
 Spec == Init /\ [][Next]_vars
@@ -130,6 +144,9 @@ NoFalseAlarm == running => \A t \in Tokens : IsProof(t) => disk.wasRolledBack /\
 TokensRise == "goes back" \notin violated
 
 NoGrantAfterAStop == "grants again" \notin violated
+
+\* No crash makes a sequencer forget a proof.
+ProofIsKept == running /\ disk.wasProven => hasProof
 
 \* In its first term after the first rollback, every lost ticket is proof until its token is issued again.
 LostTicketsAreProof ==

@@ -172,7 +172,7 @@ class HostRestoreTest {
                 2, "neither a backup nor a journal", run("restore " + Files.createDirectory(directory.resolve("e"))));
         assertRefused(2, "--grant-delay=soon", run("restore " + backups + " --grant-delay soon"));
         assertRefused(2, "another partition", run("restore " + backups + " --set gateway.partition=0/2"));
-        assertRefused(2, "cannot go back", run("restore " + backups + " --set sequencer.feature.level=6"));
+        assertRefused(2, "cannot go back", run("restore " + backups + " --set sequencer.feature.level=7"));
         final DataDirectory running = DataDirectory.lock(data, "server");
         assertRefused(2, "in use", run("restore " + backups));
         running.close();

@@ -124,13 +124,7 @@ class LostStateTest {
 
     @Test
     void aReturningHolderStopsAHostThatWasRolledBackToADiskSnapshot() throws Exception {
-        final Spawned host = create(1).get(0);
-        host.signal("STOP");
-        shell("cp -a host0 contents && cp -al host0 inodes");
-        host.signal("CONT");
-        final String ticket = call(1, "acquire orders --ttl 1h").out().strip();
-        stop(host);
-        shell("rm -r host0 && mv inodes host0 && cp -a contents/. host0");
+        final String ticket = loseTicketInARollback();
         final Spawned rolledBack = awaitReady(start(0, 1));
 
         final InProcess renewal = call(1, "renew " + ticket);
@@ -145,6 +139,25 @@ class LostStateTest {
         final InProcess lock = call(1, "lock orders --wait 10s", "--", "sleep", "2");
         assertEquals(0, lock.exitCode(), lock::toString);
         stop(accepted);
+    }
+
+    @Test
+    void aHostThatIsKilledAtAProofDoesNotForgetIt() throws Exception {
+        final String ticket = loseTicketInARollback();
+        final Spawned killed = awaitReady(start(0, 1));
+        final Path node = dataOf(0).resolve("sequencer/node0");
+        final String mark = Files.readString(node.resolve("cluster/proofs.after"));
+
+        call(1, "renew " + ticket);
+        Await.until(() -> Files.exists(node.resolve("state.lost")));
+        killed.kill();
+        killed.awaitExit();
+        // These are the files of a node that has logged the proof, and was killed before it applied it.
+        Files.delete(node.resolve("state.lost"));
+        Files.writeString(node.resolve("cluster/proofs.after"), mark);
+
+        assertRefused(start(0, 1), "a sealed ticket that this sequencer has not issued");
+        assertTrue(Files.exists(node.resolve("state.lost")));
     }
 
     @Test
@@ -171,6 +184,18 @@ class LostStateTest {
             awaitReady(copy);
         }
         assertEquals(0, call(3, "renew " + ticket).exitCode());
+    }
+
+    /** Leaves one stopped host that was put back to a disk snapshot, and returns a ticket from after it. */
+    private String loseTicketInARollback() throws Exception {
+        final Spawned host = create(1).get(0);
+        host.signal("STOP");
+        shell("cp -a host0 contents && cp -al host0 inodes");
+        host.signal("CONT");
+        final String ticket = call(1, "acquire orders --ttl 1h").out().strip();
+        stop(host);
+        shell("rm -r host0 && mv inodes host0 && cp -a contents/. host0");
+        return ticket;
     }
 
     private String[] roleOf(final String... command) {

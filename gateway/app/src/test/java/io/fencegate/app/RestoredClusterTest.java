@@ -96,6 +96,10 @@ class RestoredClusterTest {
         final InProcess job = InProcess.run((lock + " -- /bin/true").split(" "));
         assertTrue(job.exitCode() == 1 && job.err().contains("remainingMs=86"), job::toString);
         assertTriesFail();
+        for (final String command : List.of("renew ", "release ")) {
+            final InProcess ended = run(command + tickets.getLast());
+            assertTrue(ended.exitCode() == 1 && ended.err().contains("was restored or rebuilt"), ended::toString);
+        }
         assertEquals(
                 1, run("sequencer grant-delay 0s --credentials " + path("app")).exitCode());
         assertEquals(

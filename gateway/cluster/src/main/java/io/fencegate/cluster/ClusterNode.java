@@ -280,6 +280,7 @@ public final class ClusterNode implements AutoCloseable {
         maintenanceRunner = new AgentRunner(maintenanceIdleStrategy(), errors, null, maintenance);
         if (isMembershipConfirmed) {
             hosted.onBootstrapValueOfAll(hosted.bootstrapValue());
+            maintenance.readLog();
             maintenance.onStarted(startConsensus());
         }
         AgentRunner.startOnThread(maintenanceRunner, contexts.threadFactory(ClusterThread.MAINTENANCE));

@@ -44,7 +44,7 @@ import org.agrona.IoUtil;
  * <pre>
  *   directory/node.lock   the lock
  *            /archive/    the log and the snapshots
- *            /cluster/    the last vote, the recording log, the membership, the progress and any rollback mark
+ *            /cluster/    the last vote, the recording log, the membership, the progress and the marks of rollbacks
  *            /run/        mark files and error logs of the running process; the metadata copy and commit mark
  *            /raft-aside/ the last archive/, cluster/ and run/ that were set aside
  *   aeronDirectory/       the media driver's buffers

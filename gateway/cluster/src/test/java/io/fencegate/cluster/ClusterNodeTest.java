@@ -102,6 +102,20 @@ class ClusterNodeTest {
     }
 
     @Test
+    void aNodeDoesNotStartBesideAMemberOfAnEarlierRelease() {
+        final CountingService upgraded = new CountingService();
+        upgraded.featureLevel = 7;
+        launch(2, new CountingService());
+        launch(0, upgraded);
+
+        final Stop stop = awaitStop(0);
+
+        assertEquals(Reason.CONFIGURATION, stop.reason());
+        assertTrue(stop.toString().contains("release before 0.5.0"), stop::toString);
+        assertTrue(stop.toString().contains("members={2}"), stop::toString);
+    }
+
+    @Test
     void aRunningMemberReportsThatItIsOutdatedOnceItsServiceHasStarted() {
         final int leader = launchAll();
         final int slow = (leader + 1) % MEMBERS;

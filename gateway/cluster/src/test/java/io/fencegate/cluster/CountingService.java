@@ -27,6 +27,7 @@ final class CountingService implements HostedService, ClusteredService {
     volatile Consumer<Header> onMessage = header -> {};
 
     boolean mayShareThread;
+    int featureLevel = 1;
 
     private ClusterNode node;
     private volatile Cluster cluster;
@@ -43,6 +44,16 @@ final class CountingService implements HostedService, ClusteredService {
     @Override
     public AuthenticatorSupplier authenticators() {
         return new DefaultAuthenticatorSupplier();
+    }
+
+    @Override
+    public int featureLevel() {
+        return featureLevel;
+    }
+
+    @Override
+    public int featureLevelMin() {
+        return featureLevel;
     }
 
     @Override

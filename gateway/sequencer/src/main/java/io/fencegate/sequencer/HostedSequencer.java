@@ -42,44 +42,30 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     private final SequencerConfig config;
     private final ClusteredService service;
     private final SequencerCounters counters;
-    private final int featureLevel;
     private BootstrapPolicy policy = () -> "";
     private volatile ClusterNode node;
-    private volatile int featureLevelReported = FeatureLevel.INITIAL;
-    private volatile boolean hasHeardEarlierRelease;
+    private volatile ProofMark proofs;
 
-    /** Hosts another service than the lease table. */
+    /** Hosts any service. Only the lease table has confirmations. */
     HostedSequencer(final SequencerConfig config, final ClusteredService service, final SequencerCounters counters) {
-        this(config, service, counters, FeatureLevel.INITIAL);
-    }
-
-    private HostedSequencer(
-            final SequencerConfig config,
-            final ClusteredService service,
-            final SequencerCounters counters,
-            final int featureLevel) {
-        this.featureLevel = featureLevel;
         this.config = config;
         this.service = service;
         this.counters = counters;
     }
 
     static HostedSequencer leaseTable(final SequencerConfig config, final StopListener listener) {
-        return leaseTable(config, config.leases().featureLevelMax(), listener);
-    }
-
-    /** With a lower {@code featureLevel}, the node behaves towards the others as one of an earlier release. */
-    static HostedSequencer leaseTable(
-            final SequencerConfig config, final int featureLevel, final StopListener listener) {
         final SequencerCounters counters = new SequencerCounters();
         counters.onGrantDelayWanted(config.leases().grantDelayMs());
+        counters.onFeatureLevelOfHeard(config.leases().featureLevelMax());
         final CounterMirror mirror =
                 new CounterMirror(config.memberId(), config.load().sessionsMax(), counters);
         final SequencerService service =
                 new SequencerService(config.bootstrapConfig(), config.leases().keyFile(), counters, mirror);
         service.notices(notice -> listener.onProgress(config.memberId(), "member " + config.memberId() + " " + notice));
         service.waiters(new WaiterWakeUps(config.aeronDirectory().toString()));
-        return new HostedSequencer(config, service, counters, featureLevel);
+        final HostedSequencer hosted = new HostedSequencer(config, service, counters);
+        service.proofs(found -> hosted.proofs.onProof(counters.positionApplied(), () -> listener.onRollback(found)));
+        return hosted;
     }
 
     /** Sets {@link #bootstrapObstacle()}, before the launch. It may be a whole {@link BootstrapPolicy}. */
@@ -121,11 +107,6 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
         return ((SequencerService) service).retirement();
     }
 
-    /** Returns whether no later leader can lack the log up to a position that this node has applied. */
-    boolean hasConfirmed(final long logPosition) {
-        return !confirms() || logPosition <= quorum.confirmedPosition();
-    }
-
     @Override
     public AuthenticatorSupplier authenticators() {
         final Admission admission = config.load().admission();
@@ -136,12 +117,13 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
 
     @Override
     public void configure(final ConsensusModule.Context context) {
+        proofs = new ProofMark(context.clusterDir().toPath(), node.log().end());
         context.maxConcurrentSessions(config.load().sessionsMax() + SessionLimit.CONNECTING_MAX)
                 .isIpcIngressAllowed(config.members().size() == 1);
         if (confirms()) {
             final List<String> endpoints = node.consensusEndpoints();
             final StaleLeaderFilter staleLeaders =
-                    new StaleLeaderFilter(context, endpoints.size(), this::refusesStaleLeaders);
+                    new StaleLeaderFilter(context, endpoints.size(), this::stepsDownAtLaterVote);
             context.clusterTimeConsumerSupplier(consensus -> new Confirmations(
                     consensus, endpoints, staleLeaders, () -> false, quorum, node.newHandOver(), serviceSignal::wake));
             staleLeaders.install();
@@ -163,18 +145,13 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     }
 
     @Override
-    public boolean doAllConfirm() {
-        return confirms() && areAllUpgraded();
-    }
-
-    @Override
     public boolean stepsDownAtLaterVote() {
-        return doAllConfirm();
+        return confirms();
     }
 
     @Override
     public boolean isPermanent(final long logPosition) {
-        return !doAllConfirm() || logPosition <= quorum.confirmedPosition();
+        return !confirms() || logPosition <= quorum.confirmedPosition();
     }
 
     @Override
@@ -204,7 +181,12 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
 
     @Override
     public int featureLevel() {
-        return featureLevel;
+        return config.leases().featureLevelMax();
+    }
+
+    @Override
+    public int featureLevelMin() {
+        return FeatureLevel.HELD_MIN;
     }
 
     @Override
@@ -213,9 +195,8 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     }
 
     @Override
-    public void onFeatureLevelReported(final int level, final int levelOfHeard) {
-        featureLevelReported = level;
-        hasHeardEarlierRelease = levelOfHeard < FeatureLevel.CONFIRMATIONS;
+    public void onFeatureLevelOfHeard(final int level) {
+        counters.onFeatureLevelOfHeard(level);
     }
 
     @Override
@@ -228,21 +209,11 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     }
 
     @Override
-    public boolean mayBootstrapWith(final int level) {
-        return bootstrapValue() == 0 || level >= FeatureLevel.GRANT_DELAY;
-    }
-
-    @Override
     public void onBootstrapValueOfAll(final int value) {
         final int restoring = value & BootstrapTracker.RESTORING;
         final long delayMs = Math.min(value - restoring, LeaseSettings.GRANT_DELAY_MAX_MS);
         policy.onRestoreDelayOfAll(restoring == 0 ? BootstrapPolicy.NO_RESTORE : delayMs);
         counters.onGrantDelayWanted(delayMs | restoring);
-    }
-
-    @Override
-    public boolean canAllReseed() {
-        return areAllUpgraded();
     }
 
     @Override
@@ -267,22 +238,6 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
 
     /** A cluster of one cannot lose a commit. */
     private boolean confirms() {
-        return config.members().size() > 1 && featureLevel >= FeatureLevel.CONFIRMATIONS;
-    }
-
-    /**
-     * A leader of an earlier release does not step down, but it sends statuses. A silent node is no reason to join a
-     * stale leader, although a node that has just started may not know the level in its log yet.
-     */
-    private boolean refusesStaleLeaders() {
-        return !hasHeardEarlierRelease || areAllUpgraded();
-    }
-
-    /**
-     * The level in the log covers a node that has been silent since this one started. The statuses cover a node that
-     * has no log yet, and a cluster that lost a node before it could raise the level.
-     */
-    private boolean areAllUpgraded() {
-        return Math.max(counters.featureLevel(), featureLevelReported) >= FeatureLevel.CONFIRMATIONS;
+        return config.members().size() > 1 && service instanceof SequencerService;
     }
 }

@@ -271,7 +271,7 @@ public final class SequencerNode implements AutoCloseable {
     public Optional<Retirement.Outcome> finalState() {
         final HostedSequencer run = runs.latest();
         return Optional.ofNullable(run.retirement().outcome())
-                .filter(outcome -> run.hasConfirmed(outcome.logPosition()));
+                .filter(outcome -> run.isPermanent(outcome.logPosition()));
     }
 
     /** {@return the number of errors in the node's components since launch, excluding warnings} */

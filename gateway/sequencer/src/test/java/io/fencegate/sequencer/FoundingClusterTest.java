@@ -1,17 +1,13 @@
 package io.fencegate.sequencer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.cluster.membership.DirectoryState;
-import io.fencegate.cluster.membership.Membership;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.counters.SequencerCounters;
-import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.service.StopListener.StopReason;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
@@ -21,7 +17,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Tag;
@@ -135,47 +130,18 @@ class FoundingClusterTest {
         assertTrue(stops.isEmpty(), stops::toString);
     }
 
-    @Test
-    void aNodeWithAGrantDelayFormsNoClusterUntilANodeOfAnEarlierReleaseIsUpgraded() {
+    @ParameterizedTest
+    @ValueSource(ints = {FeatureLevel.HELD_MIN, FeatureLevel.SUPPORTED})
+    void aNewClusterIsBootstrappedWithTheLowestLevelAndTheLongestDelayOfItsNodes(final int level) {
         final List<SequencerConfig> configs = configs(3);
-        final Queue<String> notices = new ConcurrentLinkedQueue<>();
-        final StopListener listener = new StopListener() {
-            @Override
-            public void onStopped(final int member, final StopReason reason, final String fact, final Throwable cause) {
-                stops.add(new Stop(member, reason, fact));
+        try (SequencerNode delayed = SequencerNode.launch(configs.get(0).withGrantDelayMs(600_000), this::onStopped);
+                SequencerNode plain = SequencerNode.launch(configs.get(1), this::onStopped);
+                SequencerNode held = SequencerNode.launch(configs.get(2).withFeatureLevelMax(level), this::onStopped)) {
+            for (final SequencerNode node : List.of(delayed, plain, held)) {
+                Await.slowlyUntil(() -> node.counters().grantsWithheldMs() > 0, stops::toString);
+                assertEquals(level, node.counters().featureLevel());
             }
-
-            @Override
-            public void onProgress(final int member, final String fact) {
-                notices.add(fact);
-            }
-        };
-        try (SequencerNode delayed = SequencerNode.launch(configs.get(0).withGrantDelayMs(600_000), listener);
-                SequencerNode plain = SequencerNode.launch(configs.get(1), listener)) {
-            try (SequencerNode old = SequencerNode.launchAll(
-                            List.of(configs.get(2)),
-                            own -> HostedSequencer.leaseTable(own, FeatureLevel.GRANT_DELAY - 1, listener),
-                            UnaryOperator.identity(),
-                            SelfRepair.NONE,
-                            listener)
-                    .get(0)) {
-                Await.slowlyUntil(
-                        () -> notices.toString().contains("members={2}; upgrade them")
-                                && notices.toString().contains("member0=EMPTY member1=EMPTY")
-                                && notices.toString().contains("member0=EMPTY member2=EMPTY"),
-                        notices::toString);
-                assertFalse(old.counters().isFounded());
-            }
-            for (final SequencerConfig config : configs) {
-                final Path cluster = directory.resolve("node" + config.memberId() + "/cluster");
-                assertEquals(DirectoryState.EMPTY, Membership.read(cluster).state());
-            }
-            try (SequencerNode upgraded = SequencerNode.launch(configs.get(2), listener)) {
-                for (final SequencerNode node : List.of(delayed, plain, upgraded)) {
-                    Await.slowlyUntil(() -> node.counters().grantsWithheldMs() > 0, notices::toString);
-                }
-                assertTrue(stops.isEmpty(), stops::toString);
-            }
+            assertTrue(stops.isEmpty(), stops::toString);
         }
     }
 

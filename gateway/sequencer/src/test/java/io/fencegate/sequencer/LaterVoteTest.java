@@ -58,22 +58,6 @@ class LaterVoteTest {
     }
 
     @Test
-    void itJoinsALeaderOfThePreviousReleaseAndThenLeadsOneWithoutConfirmations() throws IOException {
-        cluster.startAsPreviousRelease(0);
-        cluster.startAsPreviousRelease(1);
-        cluster.start(VOTER);
-        restartWithALaterVote();
-
-        // Node 0 misses an entry, so only the upgraded node can win the next election.
-        cluster.stop(0);
-        acquire(3);
-        cluster.stop(1);
-        cluster.startAsPreviousRelease(0);
-        acquire(4);
-        assertEquals(VOTER, cluster.awaitLeader());
-    }
-
-    @Test
     void aNodeThatReseedsDoesNotSettleForTheLogOfAnEarlierTerm() throws IOException {
         try (TestNetwork network = TestNetwork.open()) {
             cluster.startAll();
@@ -98,7 +82,6 @@ class LaterVoteTest {
         }
     }
 
-    /** The voter has no snapshot, so it does not know that the log has reached the level of confirmations. */
     @Test
     void aRestartedVoterRefusesTheLeaderWhileAnotherNodeIsSilent(@TempDir final Path directory) throws Exception {
         try (TestNetwork network = TestNetwork.open();

@@ -100,20 +100,6 @@ class LogBudgetClusterTest {
         cluster.awaitReady();
     }
 
-    @Test
-    @Tag("full")
-    void theWholeLogIsKeptForANodeOfThePreviousRelease() {
-        cluster.start(0);
-        cluster.start(1);
-        cluster.startAsPreviousRelease(DOWN);
-        acquire(1, "before");
-        missBudgets(4);
-
-        cluster.startAsPreviousRelease(DOWN);
-        cluster.awaitReady();
-        Await.until(() -> cluster.member(DOWN).counters().leases() == 1);
-    }
-
     /** Returns once the others have snapshots after that much log, and have had the chance to purge. */
     private void missBudgets(final int budgets) {
         cluster.awaitReady();

@@ -13,7 +13,6 @@ import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
-import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.SequencerService;
@@ -31,8 +30,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.agrona.concurrent.status.CountersReader;
 
 /** A sequencer cluster in this process. Closing it fails the test if a node stopped by itself. */
@@ -148,18 +145,6 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     @Override
     protected SequencerNode launch(final int memberId) {
         return SequencerNode.launch(config(memberId), "localhost", repair, listener());
-    }
-
-    /** Starts a node that reports the previous release's feature level, and neither confirms nor repairs. */
-    void startAsPreviousRelease(final int memberId) {
-        final SequencerConfig config = config(memberId);
-        final Function<SequencerConfig, HostedSequencer> previous =
-                own -> HostedSequencer.leaseTable(own, FeatureLevel.HOLDER_LABELS, listener());
-        adopt(
-                memberId,
-                SequencerNode.launchAll(
-                                List.of(config), previous, UnaryOperator.identity(), SelfRepair.NONE, listener())
-                        .get(0));
     }
 
     StopListener listener() {

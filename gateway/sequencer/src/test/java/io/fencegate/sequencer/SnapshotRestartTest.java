@@ -38,35 +38,6 @@ class SnapshotRestartTest {
     }
 
     @Test
-    void anUpgradedLeaderThatNoFollowerHasConfirmedStepsDownForAnUpgradedFollower() {
-        cluster.start(0);
-        cluster.startAsPreviousRelease(1);
-        cluster.startAsPreviousRelease(2);
-        acquire();
-        cluster.awaitReady();
-        // Node 1 misses an entry, so only the upgraded node can win the next election.
-        cluster.stop(1);
-        acquire();
-        cluster.stop(2);
-        cluster.startAsPreviousRelease(1);
-        acquire();
-        cluster.startAsPreviousRelease(2);
-        cluster.awaitReady();
-        assertEquals(0, cluster.awaitLeader());
-        final long term = cluster.member(0).leadershipTerm();
-        final long before = acquire();
-        snapshot();
-
-        restart(1);
-        Await.until("the election", () -> cluster.member(1).leadershipTerm() > term);
-        acquire();
-        restart(2);
-
-        assertTrue(acquire() > before);
-        assertFalse(cluster.hasNotice("has applied other log entries"));
-    }
-
-    @Test
     void allNodesRestartFromSnapshotsInTurnAndThenTogether() {
         cluster.startAll();
         final long first = acquire();

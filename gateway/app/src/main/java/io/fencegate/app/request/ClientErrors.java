@@ -316,7 +316,7 @@ public final class ClientErrors {
                         .put("remainingMs", remainingMs));
     }
 
-    private static CommandException leaseRefused(final LeaseRefusedException refused) {
+    static CommandException leaseRefused(final LeaseRefusedException refused) {
         if (refused instanceof DeniedException denied && denied.currentToken() == 0) {
             return withheld(denied, denied.remainingMs());
         }
@@ -370,8 +370,8 @@ public final class ClientErrors {
     private static String describeEnd(final LeaseEnd end) {
         return switch (end) {
             case UNKNOWN ->
-                "the sequencer does not know this lease: it ended long ago, or the ticket comes"
-                        + " from another system";
+                "the sequencer does not know this lease: it ended long ago, a restore or rebuild of the sequencer has"
+                        + " ended it, or the ticket comes from another system";
             case EXPIRED -> "the lease expired";
             case RELEASED -> "the lease was released by its holder";
             case REVOKED -> "the lease was revoked by an operator";

@@ -5,6 +5,7 @@ import io.fencegate.app.cli.Formats;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.core.grant.Grant;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -48,7 +49,11 @@ public final class ReleaseCommand extends ClientCommand {
 
     @Override
     protected int execute(final FencegateClient client) {
-        client.release(grant);
+        try {
+            client.release(grant);
+        } catch (final LeaseLostException lost) {
+            throw UnknownLease.explain(lost, client);
+        }
         print(
                 Formats.putToken(
                         Json.object().put("verdict", "RELEASED").put("resource", grant.resource()), grant.token()),

@@ -4,6 +4,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.core.grant.Grant;
 import java.time.Duration;
@@ -55,7 +56,12 @@ public final class RenewCommand extends ClientCommand {
     @Override
     protected int execute(final FencegateClient client) {
         final long startNs = System.nanoTime();
-        final Lease lease = client.renew(grant, timeToLive);
+        final Lease lease;
+        try {
+            lease = client.renew(grant, timeToLive);
+        } catch (final LeaseLostException lost) {
+            throw UnknownLease.explain(lost, client);
+        }
         warnOfShortTtl(timeToLive, startNs);
         print(Formats.lease("RENEWED", lease), lease.ticket());
         return ExitCode.DONE.code();

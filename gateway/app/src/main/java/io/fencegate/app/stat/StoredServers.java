@@ -4,6 +4,7 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.directory.PartitionDirectories;
+import io.fencegate.assembly.role.NodeGuard;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,8 +13,6 @@ import java.util.stream.IntStream;
 
 /** Finds the servers that have files in a data directory. */
 final class StoredServers {
-    private static final int NODES_MAX = 5;
-
     private StoredServers() {}
 
     /** Returns each of them with the state {@code GONE}. */
@@ -26,9 +25,9 @@ final class StoredServers {
         for (int index = 0; index < partitions; index++) {
             servers.addAll(gateway(configuration, PartitionDirectories.of(directory, index), "partition" + index));
         }
-        for (int node = 0; node < NODES_MAX; node++) {
-            if (Files.isDirectory(DataDirectory.sequencer(directory).resolve("node" + node))) {
-                servers.add(ServerHealth.gone("sequencer", "node" + node));
+        for (final Path node : NodeGuard.nodesIn(DataDirectory.sequencer(directory))) {
+            if (Files.isDirectory(node)) {
+                servers.add(ServerHealth.gone("sequencer", node.getFileName().toString()));
             }
         }
         servers.addAll(ProxyStats.expected(directory));

@@ -9,13 +9,13 @@ import io.fencegate.assembly.report.FailureText;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusQuery;
 import io.fencegate.client.connection.address.StatusReport;
+import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.membership.DirectoryState;
 import io.fencegate.cluster.membership.Membership;
 import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.startup.WriterOrigin;
-import io.fencegate.sequencer.counters.RollbackEvidence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -23,10 +23,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -39,7 +37,7 @@ import java.util.stream.IntStream;
  *   NODE/state.lost      the proof that the node lacks a part of its cluster's history
  * </pre>
  *
- * <p>One thread at a time, except for {@link #condemn}.
+ * <p>One thread at a time, except for {@link #condemn} and {@link #onProof}.
  */
 public final class NodeGuard {
     /** What the operator of a {@code fencegate server} does about an earlier state. */
@@ -54,17 +52,16 @@ public final class NodeGuard {
             "see \"Recover from the loss of a majority\" in docs/reference/role-procedures.md";
 
     private static final String LOST = "state.lost";
-    private static final int NODES_MAX = 5;
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** A minute, because tasks run about once a second. */
     private static final int RUNS_PER_RENEWAL = 60;
 
-    private final long startedMs = System.currentTimeMillis();
     private final List<Path> nodes;
     private final String remedy;
     private long runs;
+    private volatile AssemblyException condemned;
 
     /**
      * Guards the nodes that one process runs.
@@ -79,7 +76,7 @@ public final class NodeGuard {
 
     /** Returns the directories that nodes can have in a role's directory. */
     public static List<Path> nodesIn(final Path role) {
-        return IntStream.range(0, NODES_MAX)
+        return IntStream.range(0, NodeConfig.MEMBERS_MAX)
                 .mapToObj(node -> role.resolve("node" + node))
                 .toList();
     }
@@ -166,17 +163,23 @@ public final class NodeGuard {
         }
     }
 
-    /** Stops the process for good at evidence from this run. The operator has dealt with what a replay finds. */
-    public void stopAt(final Supplier<Optional<RollbackEvidence>> evidence, final Components components) {
-        components.addTask(() -> evidence.get()
-                .filter(found -> found.timestampMs() >= startedMs)
-                .ifPresent(found -> {
-                    throw condemn(found.finding());
-                }));
+    /** Stops the process within about a second of {@link #onProof}, so that the other nodes learn of the proof too. */
+    public void stopAtProof(final Components components) {
+        components.addTask(() -> {
+            if (condemned != null) {
+                throw condemned;
+            }
+        });
+    }
+
+    /** Stores a proof that the nodes lack a part of their history, and returns whether that has succeeded. */
+    public boolean onProof(final String finding) {
+        condemned = condemn(finding);
+        return nodes.stream().filter(Files::isDirectory).allMatch(node -> Files.exists(node.resolve(LOST)));
     }
 
     /** Stores a proof that the nodes lack a part of their history, and returns the error with which they stop. */
-    public AssemblyException condemn(final String finding) {
+    public synchronized AssemblyException condemn(final String finding) {
         final String proof = finding + ". It would repeat tokens and grant held locks, so " + remedy;
         try {
             for (final Path node : nodes) {

@@ -30,9 +30,9 @@ import io.fencegate.sequencer.SequencerInUseException;
 import io.fencegate.sequencer.SequencerNode;
 import io.fencegate.sequencer.SequencerTimings;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
-import io.fencegate.sequencer.counters.RollbackEvidence;
 import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.login.Admission;
+import io.fencegate.sequencer.service.RollbackEvidence;
 import io.fencegate.sequencer.service.ServiceWarmUp;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.upkeep.Readiness;
@@ -52,6 +52,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -108,16 +109,17 @@ public final class Sequencers {
             guard.requireCurrent();
             final List<SequencerConfig> configs =
                     configs(configuration, members, directory, aeronDirectory, keys, admission);
-            final SequencerCluster cluster = components.add(SequencerCluster.launchRepairing(
-                    configs, repair(configuration), new Listener(components.listener())));
+            // Without syncs, power loss takes the end of the log, and the operator has accepted that.
+            final boolean isSynced = configuration.get(Settings.SEQUENCER_DURABILITY) == Durability.DISK;
+            final Listener listener =
+                    new Listener(components.listener(), guard, evidence -> isSynced && evidence.isAfterElection());
+            final SequencerCluster cluster =
+                    components.add(SequencerCluster.launchRepairing(configs, repair(configuration), listener));
             for (final SequencerNode node : cluster.nodes()) {
                 DriverFiles.watchOwn(nodeDirectories.get(node.memberId()), node::isRunning, components);
             }
             guard.keepOriginal(components);
-            // Without syncs, power loss takes the end of the log, and the operator has accepted that.
-            if (configuration.get(Settings.SEQUENCER_DURABILITY) == Durability.DISK) {
-                guard.stopAt(() -> evidenceOf(cluster.nodes().get(0), false), components);
-            }
+            guard.stopAtProof(components);
             awaitLeader(cluster, components);
             return cluster.ingressEndpoints();
         } catch (final DamagedFileException damaged) {
@@ -135,11 +137,6 @@ public final class Sequencers {
     /** Returns the guard of a sequencer whose nodes all run in this process. */
     public static NodeGuard guardOfAll(final Path directory) {
         return new NodeGuard(NodeGuard.nodesIn(directory), NodeGuard.REBUILD);
-    }
-
-    /** A sequencer that runs by itself may be created again beside its gateways, whose check-ins raise its tokens. */
-    private static Optional<RollbackEvidence> evidenceOf(final SequencerNode node, final boolean isHost) {
-        return node.counters().rollbackEvidence().filter(evidence -> isHost || evidence.isAfterElection());
     }
 
     /**
@@ -265,10 +262,12 @@ public final class Sequencers {
                     repair(configuration),
                     joining.bootstrapObstacle(),
                     joining.topology(),
-                    new Listener(components.listener())));
+                    // A sequencer that runs by itself may be created again beside its gateways, which raise its tokens.
+                    new Listener(
+                            components.listener(), guard, evidence -> joining.isHost() || evidence.isAfterElection())));
             DriverFiles.watchOwn(aeronDirectory, launched::isRunning, components);
             guard.keepOriginal(components);
-            guard.stopAt(() -> evidenceOf(launched, joining.isHost()), components);
+            guard.stopAtProof(components);
             return launched;
         } catch (final DamagedFileException damaged) {
             throw new AssemblyException(FailureKind.DAMAGED, damaged.getMessage());
@@ -363,12 +362,11 @@ public final class Sequencers {
         while (!await(() -> isReady(node), FIREWALL_HINT_MS, components)) {
             if (node.readiness() != reported) {
                 reported = node.readiness();
-                new Listener(components.listener())
-                        .onProgress(
-                                node.memberId(),
-                                "member " + node.memberId() + " is still " + reported
-                                        + "; check that the other nodes are running and can reach UDP ports "
-                                        + own.consensusPort() + "-" + own.archivePort() + " of " + own.host());
+                components
+                        .listener()
+                        .onBackgroundEvent(Event.info("sequencer: member " + node.memberId() + " is still " + reported
+                                + "; check that the other nodes are running and can reach UDP ports "
+                                + own.consensusPort() + "-" + own.archivePort() + " of " + own.host()));
             }
         }
     }
@@ -459,8 +457,14 @@ public final class Sequencers {
         return MemberEndpoints.of(endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
     }
 
-    /** Passes on the nodes' progress, and that a node has stopped. */
-    private record Listener(AssemblyListener listener) implements StopListener {
+    /** Passes on the nodes' progress, that a node has stopped, and the evidence of a rollback that is a proof. */
+    private record Listener(AssemblyListener listener, NodeGuard guard, Predicate<RollbackEvidence> isProof)
+            implements StopListener {
+        @Override
+        public boolean onRollback(final RollbackEvidence evidence) {
+            return !isProof.test(evidence) || guard.onProof(evidence.finding());
+        }
+
         @Override
         public void onStopped(final int member, final StopReason reason, final String message, final Throwable cause) {
             final FailureKind kind = switch (reason) {

@@ -10,12 +10,9 @@ import io.fencegate.assembly.secret.SealKeyFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /** Runs the sequencer of a stopped {@code up} for one command. */
 public final class StoppedSequencer {
-    private static final int NODES_MAX = 5;
-
     private StoppedSequencer() {}
 
     /**
@@ -69,9 +66,8 @@ public final class StoppedSequencer {
     }
 
     private static long nodes(final Path directory) {
-        return IntStream.range(0, NODES_MAX)
-                .filter(node ->
-                        Files.isDirectory(DataDirectory.sequencer(directory).resolve("node" + node)))
+        return NodeGuard.nodesIn(DataDirectory.sequencer(directory)).stream()
+                .filter(Files::isDirectory)
                 .count();
     }
 }

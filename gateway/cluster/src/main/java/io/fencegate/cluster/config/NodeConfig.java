@@ -26,7 +26,8 @@ public record NodeConfig(
         ThreadingConfig threading,
         MaintenanceConfig maintenance,
         Topology topology) {
-    private static final int MEMBERS_MAX = 5;
+    /** The most members that a cluster has. */
+    public static final int MEMBERS_MAX = 5;
 
     /** Copies and validates the member list. */
     public NodeConfig {

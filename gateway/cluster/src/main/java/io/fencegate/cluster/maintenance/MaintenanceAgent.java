@@ -114,6 +114,11 @@ public final class MaintenanceAgent implements Agent {
                 aeron, node.role(), node.memberId(), node.endpoints().size());
     }
 
+    /** Samples the {@link #log()} of a node that starts Raft before the agent's thread. */
+    public void readLog() {
+        extent = localLog.read(LogPositions.NONE);
+    }
+
     /** Records that the consensus module is running. Another thread may call this before the agent's thread starts. */
     public void onStarted(final ConsensusModule.Context module) {
         consensus = new ConsensusCounters(aeron.countersReader(), module);
@@ -189,10 +194,10 @@ public final class MaintenanceAgent implements Agent {
                 && MembershipTracker.isForeign(status, membership.initialIncarnations())) {
             foreignStatuses++;
         }
+        final boolean isTooOld = exchange.isOfEarlierRelease(status.memberId(), service.featureLevelMin());
+        membersTooOld.set(status.memberId(), isTooOld);
         // A bootstrap needs every member to report that it knows all others, so this prevents it on all of them.
         final boolean areEmpty = membership.state() == DirectoryState.EMPTY && status.state() == DirectoryState.EMPTY;
-        final boolean isTooOld = areEmpty && !service.mayBootstrapWith(exchange.featureLevelOf(status.memberId()));
-        membersTooOld.set(status.memberId(), isTooOld);
         if (areEmpty) {
             // The obstacle may depend on the value in this very status.
             reportBootstrapValue();
@@ -230,7 +235,7 @@ public final class MaintenanceAgent implements Agent {
 
     private int tick(final long nowMs) {
         service.onMaintenanceTick();
-        service.onFeatureLevelReported(exchange.featureLevelOfAll(), exchange.featureLevelOfHeard());
+        service.onFeatureLevelOfHeard(exchange.featureLevelOfHeard());
         reportBootstrapValue();
         control.onTick();
         final boolean isSnapshotUnderWay = consensus != null && !consensus.isNeutral();
@@ -257,7 +262,7 @@ public final class MaintenanceAgent implements Agent {
             control.onOutdated(outdated);
             return 0;
         }
-        report(members.loginMismatch(nowMs, own));
+        report(membersTooOld.isEmpty() ? members.loginMismatch(nowMs, own) : explainTooOld());
         return requestSnapshotIfDue(nowMs, isSnapshotUnderWay) + purge(nowMs, own);
     }
 
@@ -276,6 +281,11 @@ public final class MaintenanceAgent implements Agent {
     private int join(final long nowMs, final MemberStatus own) {
         if (isRefused) {
             return 0;
+        }
+        if (!membersTooOld.isEmpty()) {
+            isRefused = true;
+            control.onRefused(explainTooOld());
+            return 1;
         }
         if (logCopy != null) {
             return seed();
@@ -307,11 +317,15 @@ public final class MaintenanceAgent implements Agent {
         return 1;
     }
 
+    private String explainTooOld() {
+        final String held = service.featureLevelMin() > StatusExchange.FEATURE_LEVEL_INITIAL
+                ? ", or that hold the feature level below " + service.featureLevelMin()
+                : "";
+        return "cannot run beside members of a release before 0.5.0" + held + ": members=" + membersTooOld
+                + "; stop all members, upgrade them, and start them";
+    }
+
     private String explainEmpty(final Decision decision) {
-        if (!membersTooOld.isEmpty()) {
-            return "does not form a new cluster with members of an earlier release, which would ignore its grant"
-                    + " delay: members=" + membersTooOld + "; upgrade them";
-        }
         final String obstacle = decision.step() == MembershipTracker.Step.WAIT ? service.bootstrapObstacle() : "";
         return obstacle.isEmpty() ? decision.message() : obstacle;
     }
@@ -363,7 +377,7 @@ public final class MaintenanceAgent implements Agent {
 
     private void startIfCompared(final long nowMs) {
         final IntPredicate isPeer = member -> members.isPeer(member, nowMs, membership.initialIncarnations());
-        if (progress.mayStart(nowMs, isPeer, exchange::announcesProgress)) {
+        if (progress.mayStart(nowMs, isPeer)) {
             onStarted(control.startConsensus(aeron.conductorAgentInvoker()::invoke));
         }
     }
@@ -387,8 +401,7 @@ public final class MaintenanceAgent implements Agent {
     }
 
     private int purge(final long nowMs, final MemberStatus own) {
-        final long limit =
-                service.canAllReseed() ? members.purgeLimit(nowMs, own) : members.purgeLimitOfAll(nowMs, own);
+        final long limit = members.purgeLimit(nowMs, own);
         return limit > 0 && localLog.purge(limit) > 0 ? 1 : 0;
     }
 

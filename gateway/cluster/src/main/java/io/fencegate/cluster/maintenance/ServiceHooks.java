@@ -9,29 +9,24 @@ public interface ServiceHooks {
         return StatusExchange.FEATURE_LEVEL_INITIAL;
     }
 
+    /** {@return the lowest feature level that another member may report; this node does not start beside a lower one} */
+    default int featureLevelMin() {
+        return StatusExchange.FEATURE_LEVEL_INITIAL;
+    }
+
     /** Reports the highest feature level that all members support, or 1 while one is silent. */
     default void onFeatureLevelOfAll(final int level) {
         // A service with one level has nothing to enable.
     }
 
-    /**
-     * Reports the lowest feature level in the members' latest statuses, however old.
-     *
-     * @param level 1 until each member has sent one
-     * @param levelOfHeard without the members that have sent none
-     */
-    default void onFeatureLevelReported(final int level, final int levelOfHeard) {
+    /** Reports the lowest feature level in the latest statuses, however old. It is first called before Raft starts. */
+    default void onFeatureLevelOfHeard(final int level) {
         // A service with one level has nothing to enable.
     }
 
     /** {@return a number from 0 that this member proposes for a new cluster; the highest of all members counts} */
     default int bootstrapValue() {
         return 0;
-    }
-
-    /** {@return whether a member that supports this feature level would honour this member's {@link #bootstrapValue}} */
-    default boolean mayBootstrapWith(final int featureLevel) {
-        return true;
     }
 
     /** {@return why this member, while it has no log, lets no new cluster form; empty if it does} */
@@ -42,11 +37,6 @@ public interface ServiceHooks {
     /** Reports the highest {@link #bootstrapValue} of any member. It is first called before Raft starts. */
     default void onBootstrapValueOfAll(final int value) {
         // A service without such a value has nothing to agree on.
-    }
-
-    /** {@return whether every member replaces an outdated directory by itself; if not, the log budget is ignored} */
-    default boolean canAllReseed() {
-        return true;
     }
 
     /** {@return whether the service can process commands; the node is not ready until then} */

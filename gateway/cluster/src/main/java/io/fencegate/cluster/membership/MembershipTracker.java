@@ -117,11 +117,6 @@ public final class MembershipTracker {
                 .count();
     }
 
-    /** Returns the position below which no member needs the log, or {@link LogPositions#NONE}. */
-    public long purgeLimitOfAll(final long nowMs, final MemberStatus own) {
-        return snapshotSecondOf(members, nowMs, own);
-    }
-
     /** Returns false while any other member is silent, has no log or belongs to another cluster. */
     public boolean isComplete(final long nowMs, final List<Long> initialIncarnations) {
         return others().allMatch(i -> isPeer(i, nowMs, initialIncarnations));
@@ -147,7 +142,7 @@ public final class MembershipTracker {
      * @return the position, or {@link LogPositions#NONE} if nothing may be purged
      */
     public long purgeLimit(final long nowMs, final MemberStatus own) {
-        final long limitOfAll = purgeLimitOfAll(nowMs, own);
+        final long limitOfAll = snapshotSecondOf(members, nowMs, own);
         if (logBudget == 0 || own.log().end() - own.log().start() <= logBudget) {
             return limitOfAll;
         }

@@ -19,9 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Sends this member's status to the others and receives theirs, on a dedicated stream at each consensus endpoint. A
  * lost message is superseded by the next.
  *
- * <p>The feature level that a member supports travels in the lower half of the frame's reserved value, because the first
- * release refuses a longer message. That release leaves the value at 0. The upper half has the member's bootstrap value,
- * which is not negative, and its top bit says that the member announces its progress.
+ * <p>The feature level that a member supports travels in the lower half of the frame's reserved value. The upper half
+ * has the member's bootstrap value, which is not negative, and its top bit says that the member announces its progress.
  *
  * <p>Not thread-safe.
  */
@@ -127,9 +126,9 @@ public final class StatusExchange implements AutoCloseable {
         return refused;
     }
 
-    /** Returns the feature level in a member's latest status, or 0 if it has reported none. */
-    public int featureLevelOf(final int member) {
-        return featureLevels[member];
+    /** Returns whether a member's latest status lacks the flag that 0.5.0 sets, or has too low a feature level. */
+    public boolean isOfEarlierRelease(final int member, final int featureLevelMin) {
+        return !announcesProgress[member] || featureLevels[member] < featureLevelMin;
     }
 
     /** Returns the highest feature level that all members support according to their latest statuses, at least 1. */
@@ -158,11 +157,6 @@ public final class StatusExchange implements AutoCloseable {
         bootstrapValues[memberId] = own;
         isBootstrapped = isClusterBootstrapped;
         return bootstrapValueOfAll();
-    }
-
-    /** Returns whether a member's latest status says that it announces its progress, which earlier releases do not. */
-    public boolean announcesProgress(final int member) {
-        return announcesProgress[member];
     }
 
     @Override

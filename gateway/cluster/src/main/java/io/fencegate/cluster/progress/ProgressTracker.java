@@ -140,16 +140,15 @@ public final class ProgressTracker {
 
     /**
      * Returns whether the node may start Raft. It must have compared with a majority, and have given the rest time to
-     * respond. A member of an earlier release has nothing to compare.
+     * respond.
      *
      * @param isPeer whether another member is up, and belongs to this cluster
-     * @param announces whether a member's status says that it announces its progress
      */
-    public boolean mayStart(final long nowMs, final IntPredicate isPeer, final IntPredicate announces) {
+    public boolean mayStart(final long nowMs, final IntPredicate isPeer) {
         if (!isActive()) {
             return isCompared.length == 1 && !isRolledBack;
         }
-        final IntPredicate isSettled = member -> isCompared[member] || isPeer.test(member) && !announces.test(member);
+        final IntPredicate isSettled = member -> isCompared[member];
         if (1 + others().filter(isPeer).filter(isSettled).count() <= isCompared.length / 2) {
             return false;
         }

@@ -9,8 +9,8 @@ import org.agrona.MutableDirectBuffer;
 /**
  * The layout of a confirmation, little-endian. The field at 32 is a leader's fingerprint, or the bytes of a follower's
  * disk reserve that snapshots may use. The limits of the fence table are a follower's own, or those that a leader has
- * found for all members; a sequencer has 0. Only a follower that confirms reports its sync time. Earlier releases omit
- * these fields. Later versions may append fields.
+ * found for all members; a sequencer has 0. Only a follower that confirms reports its sync time. The refusal of a stale
+ * leader omits these fields. Later versions may append fields.
  *
  * <pre>
  *   0        4          6       8         16         24            32            40          48          56       64
@@ -25,7 +25,7 @@ final class ConfirmationDescriptor {
     static final int LEADER_FLAG = 1;
     static final int LOW_ON_SPACE_FLAG = 2;
 
-    /** The sender can apply the records of journal schema 4. Earlier releases ignore this flag. */
+    /** The sender can apply the records of journal schema 4. A leader of 0.5.0 waits for this flag. */
     static final int OFFSETS_FLAG = 4;
 
     /** From a follower: its fingerprint is not the leader's. */
@@ -114,6 +114,11 @@ final class ConfirmationDescriptor {
 
     static boolean isValid(final DirectBuffer buffer, final int offset, final int length, final int members) {
         return length >= LENGTH && buffer.getInt(offset, LITTLE_ENDIAN) == FORMAT && memberId(buffer, offset) < members;
+    }
+
+    /** Since 0.5.0 only the refusal of a stale leader, whose vote is of a later term, lacks a field. */
+    static boolean isOfEarlierRelease(final DirectBuffer buffer, final int offset, final int length) {
+        return length < FULL_LENGTH && voteTerm(buffer, offset) <= logTerm(buffer, offset);
     }
 
     static int memberId(final DirectBuffer buffer, final int offset) {

@@ -13,6 +13,7 @@ import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
@@ -20,6 +21,7 @@ import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
 import io.fencegate.cluster.aeron.election.StepDown;
 import io.fencegate.cluster.rules.LimitAgreement;
 import io.fencegate.cluster.rules.QuorumTracker;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -54,6 +56,7 @@ public final class Confirmations implements LongConsumer {
     private final Runnable onChange;
     private final QuorumTracker tracker;
     private final PeerStream[] peers;
+    private final BitSet membersTooOld = new BitSet();
     private final int memberId;
     private LongSupplier spareLength = () -> 0;
 
@@ -209,7 +212,6 @@ public final class Confirmations implements LongConsumer {
         final long recorded = consensus.commitPositionCounter().get();
         tracker.onConfirmation(memberId, term, term, recorded, isLowOnSpace.getAsBoolean());
         tracker.onSpareLength(memberId, term, spareLength.getAsLong());
-        tracker.onUpgraded(memberId, true);
         final long fingerprint = state.ownFingerprint(term);
         if (!isHeartbeatDue && fingerprint == sentFingerprint) {
             return;
@@ -302,6 +304,10 @@ public final class Confirmations implements LongConsumer {
         if (sender == memberId) {
             return;
         }
+        if (ConfirmationDescriptor.isOfEarlierRelease(buffer, offset, length)) {
+            refuseEarlierRelease(sender);
+            return;
+        }
         if (limits != null) {
             onLimits(buffer, offset, length);
         }
@@ -321,7 +327,6 @@ public final class Confirmations implements LongConsumer {
             if (logTerm == tracker.term()) {
                 handOver.onFollower(sender, ConfirmationDescriptor.syncNs(buffer, offset, length), cycleMs);
             }
-            tracker.onUpgraded(sender, ConfirmationDescriptor.hasFlag(buffer, offset, OFFSETS_FLAG));
             if (ConfirmationDescriptor.hasFlag(buffer, offset, DIFFERS_FLAG)) {
                 tracker.onDiffers(sender, logTerm);
             }
@@ -338,6 +343,18 @@ public final class Confirmations implements LongConsumer {
             if (ConfirmationDescriptor.hasFlag(buffer, offset, CONFIRMED_FLAG) && state.onLeaderConfirmed(logTerm)) {
                 onChange.run();
             }
+        }
+    }
+
+    /** The status of a gateway's member does not always show its release. */
+    private void refuseEarlierRelease(final int member) {
+        if (!membersTooOld.get(member)) {
+            membersTooOld.set(member);
+            consensus
+                    .countedErrorHandler()
+                    .onError(new ClusterException(
+                            "a member of a release before 0.5.0 counts towards no majority: member=" + member
+                                    + "; stop all members, upgrade them, and start them"));
         }
     }
 

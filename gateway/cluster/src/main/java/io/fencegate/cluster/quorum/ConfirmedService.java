@@ -35,9 +35,6 @@ public final class ConfirmedService implements ClusteredService {
 
     /** What the service needs of its node. */
     public interface Host {
-        /** {@return whether every member sends confirmations; if not, Aeron's commit has to suffice} */
-        boolean doAllConfirm();
-
         /** {@return whether the node has failed or is being closed} */
         boolean isStopped();
 
@@ -162,7 +159,7 @@ public final class ConfirmedService implements ClusteredService {
         if (cluster.role() != Cluster.Role.LEADER) {
             return true;
         }
-        while (quorum.confirmedPosition(term) < cluster.logPosition() && host.doAllConfirm()) {
+        while (quorum.confirmedPosition(term) < cluster.logPosition()) {
             if (quorum.leadingTerm() != term || quorum.differsFromMajority(term) || host.isStopped()) {
                 return false;
             }

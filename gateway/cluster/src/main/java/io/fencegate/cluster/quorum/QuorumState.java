@@ -10,7 +10,6 @@ public final class QuorumState {
     private volatile long confirmedPosition;
     private volatile boolean isLowOnSpace;
     private volatile long spareLength;
-    private volatile boolean areAllUpgraded;
     private volatile long confirmedLeadersTerm = QuorumTracker.NO_TERM;
     private volatile long contradictedTerm = QuorumTracker.NO_TERM;
     private volatile long joinPosition = Long.MAX_VALUE;
@@ -61,11 +60,6 @@ public final class QuorumState {
     /** {@return the bytes of their disk reserve that this leader and a majority can spare for snapshots} */
     public long spareLength() {
         return spareLength;
-    }
-
-    /** {@return whether every member has reported to this leader that it can apply the records that need offsets} */
-    public boolean areAllUpgraded() {
-        return areAllUpgraded;
     }
 
     /**
@@ -174,21 +168,15 @@ public final class QuorumState {
             // Nothing waits for it, so it does not count as a change.
             spareLength = tracker.spareLength();
         }
-        final boolean areUpgraded = tracker.areAllUpgraded();
-        if (leadingTerm == tracker.term()
-                && confirmedPosition == position
-                && isLowOnSpace == isLow
-                && areAllUpgraded == areUpgraded) {
+        if (leadingTerm == tracker.term() && confirmedPosition == position && isLowOnSpace == isLow) {
             return false;
         }
         if (leadingTerm != tracker.term()) {
             confirmedPosition = 0;
-            areAllUpgraded = false;
             leadingTerm = tracker.term();
         }
         confirmedPosition = position;
         isLowOnSpace = isLow;
-        areAllUpgraded = areUpgraded;
         return true;
     }
 }

@@ -11,8 +11,6 @@ import java.util.Arrays;
  */
 public final class LimitAgreement {
     private final TableLimits own;
-    private final TableLimits unreported;
-    private final TableLimits certain;
     private final TableLimits[] reported;
     private final int memberId;
     private volatile TableLimits agreed;
@@ -21,22 +19,12 @@ public final class LimitAgreement {
      * Creates a member's view.
      *
      * @param own this member's limits
-     * @param unreported the likely limits of a member of an earlier release, which reports none
-     * @param certain what applies once such a member follows this one, because it stops at a fence beyond its limits
      * @param remembered the last result of {@link #agreed()} before this start, or else {@code own}; the only
      *     member of a cluster ignores it
      */
-    public LimitAgreement(
-            final int memberId,
-            final int members,
-            final TableLimits own,
-            final TableLimits unreported,
-            final TableLimits certain,
-            final TableLimits remembered) {
+    public LimitAgreement(final int memberId, final int members, final TableLimits own, final TableLimits remembered) {
         this.memberId = memberId;
         this.own = own;
-        this.unreported = unreported.min(own);
-        this.certain = certain.min(own);
         reported = new TableLimits[members];
         agreed = members == 1 ? own : remembered.min(own);
         onTerm();
@@ -58,9 +46,9 @@ public final class LimitAgreement {
         reported[memberId] = own;
     }
 
-    /** Takes the limits of one of this member's followers; 0 if it reports none. */
+    /** Takes the limits of one of this member's followers. */
     public void onFollower(final int member, final long resources, final long nameBytes) {
-        final TableLimits limits = resources == 0 ? certain : limitsOf(resources, nameBytes, reported[member]);
+        final TableLimits limits = limitsOf(resources, nameBytes, reported[member]);
         if (limits == reported[member]) {
             return;
         }
@@ -72,11 +60,9 @@ public final class LimitAgreement {
         agreed = lowest;
     }
 
-    /** Takes the limits that this member's leader has found; 0 if it announces none. */
+    /** Takes the limits that this member's leader has found. */
     public void onLeader(final long resources, final long nameBytes) {
-        agreed = resources == 0
-                ? unreported
-                : limitsOf(Math.min(resources, own.resources()), Math.min(nameBytes, own.nameBytes()), agreed);
+        agreed = limitsOf(Math.min(resources, own.resources()), Math.min(nameBytes, own.nameBytes()), agreed);
     }
 
     /** Returns {@code known} if it has these values. */

@@ -18,7 +18,6 @@ public final class QuorumTracker {
     private final long[] positions;
     private final long[] spareLengths;
     private final boolean[] areLowOnSpace;
-    private final boolean[] areUpgraded;
     private final boolean[] doDiffer;
     private long term = NO_TERM;
     private long voteTermHighest = NO_TERM;
@@ -34,7 +33,6 @@ public final class QuorumTracker {
         positions = new long[members];
         spareLengths = new long[members];
         areLowOnSpace = new boolean[members];
-        areUpgraded = new boolean[members];
         doDiffer = new boolean[members];
     }
 
@@ -49,7 +47,6 @@ public final class QuorumTracker {
         Arrays.fill(positions, 0);
         Arrays.fill(spareLengths, 0);
         Arrays.fill(areLowOnSpace, false);
-        Arrays.fill(areUpgraded, false);
         Arrays.fill(doDiffer, false);
     }
 
@@ -118,21 +115,6 @@ public final class QuorumTracker {
     /** {@return whether a majority has reported a difference in this term, so that the leader is the one that has diverged} */
     public boolean isContradicted() {
         return isMajority(doDiffer);
-    }
-
-    /** Notes whether a member, which may be this one, has reported that it can apply the records that need offsets. */
-    public void onUpgraded(final int member, final boolean isUpgraded) {
-        areUpgraded[member] = isUpgraded;
-    }
-
-    /** {@return whether every member has reported that in this term; a majority is not enough} */
-    public boolean areAllUpgraded() {
-        for (final boolean isUpgraded : areUpgraded) {
-            if (!isUpgraded) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** {@return whether a follower can confirm nothing until there is an election, as when it knows a later term} */

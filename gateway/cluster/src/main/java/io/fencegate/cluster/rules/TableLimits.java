@@ -7,9 +7,6 @@ package io.fencegate.cluster.rules;
  * @param nameBytes the total length of their names
  */
 public record TableLimits(long resources, long nameBytes) {
-    /** A limit that keeps a table at its present size. New names then only replace idle fences. */
-    public static final long NO_GROWTH = 1;
-
     /** Returns the lower value of each limit. Allocates only if the result differs from both. */
     public TableLimits min(final TableLimits other) {
         if (resources <= other.resources && nameBytes <= other.nameBytes) {

@@ -60,7 +60,7 @@ class ProgressTrackerTest {
         assertNull(nodes[0].announce());
         restart(0);
         assertTrue(nodes[0].isRolledBack());
-        assertFalse(nodes[0].mayStart(nowMs, ALL, member -> false));
+        assertFalse(nodes[0].mayStart(nowMs, ALL));
         assertTrue(Files.readString(cluster(0).resolve("membership")).contains("format=1-rolled-back\n"));
     }
 
@@ -75,7 +75,7 @@ class ProgressTrackerTest {
         assertFalse(nodes[0].isRolledBack());
 
         send(0, 1);
-        assertFalse(nodes[1].mayStart(nowMs, ALL, ALL) || nodes[1].mayStart(nowMs + GRACE_MS, ALL, ALL));
+        assertFalse(nodes[1].mayStart(nowMs, ALL) || nodes[1].mayStart(nowMs + GRACE_MS, ALL));
         send(1, 0);
 
         assertTrue(nodes[0].isRolledBack());
@@ -162,19 +162,18 @@ class ProgressTrackerTest {
     @Test
     void aStartNeedsAMajoritysMemoriesAndWaitsBrieflyForTheRest() {
         restart(0);
-        assertFalse(nodes[0].mayStart(nowMs, ALL, ALL));
-        assertFalse(nodes[0].mayStart(nowMs + 10 * GRACE_MS, ALL, ALL));
+        assertFalse(nodes[0].mayStart(nowMs, ALL));
+        assertFalse(nodes[0].mayStart(nowMs + 10 * GRACE_MS, ALL));
 
         send(0, 1);
         assertTrue(nodes[1].isResponseDue());
         send(1, 0);
         final IntPredicate onlyMember1 = member -> member == 1;
-        assertFalse(nodes[0].mayStart(nowMs, onlyMember1, ALL));
-        assertTrue(nodes[0].mayStart(nowMs + GRACE_MS, onlyMember1, ALL));
-        assertTrue(nodes[0].mayStart(nowMs, ALL, onlyMember1), "member 2 runs an earlier release");
+        assertFalse(nodes[0].mayStart(nowMs, onlyMember1));
+        assertTrue(nodes[0].mayStart(nowMs + GRACE_MS, onlyMember1));
 
         send(2, 0);
-        assertTrue(nodes[0].mayStart(nowMs, onlyMember1, ALL));
+        assertTrue(nodes[0].mayStart(nowMs, onlyMember1));
     }
 
     @Test

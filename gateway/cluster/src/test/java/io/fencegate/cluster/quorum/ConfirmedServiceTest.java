@@ -37,7 +37,6 @@ class ConfirmedServiceTest implements ConfirmedService.Host {
     private ConfirmedService service;
     private long logPosition;
     private long sent;
-    private boolean doAllConfirm = true;
     private boolean isStopped;
 
     @BeforeEach
@@ -102,12 +101,6 @@ class ConfirmedServiceTest implements ConfirmedService.Host {
     }
 
     @Test
-    void nothingWaitsWhileAMemberCannotConfirm() {
-        doAllConfirm = false;
-        assertEquals(1, respond());
-    }
-
-    @Test
     void aFollowerConfirmsOnceItsFingerprintIsTheLeaders() {
         quorum.onLeadersFingerprint(TERM - 1, quorum.ownFingerprint(TERM));
         service.doBackgroundWork(0);
@@ -154,11 +147,6 @@ class ConfirmedServiceTest implements ConfirmedService.Host {
         assertEquals(0, respond());
         assertEquals(0, whileWaiting.size());
         assertThrows(DivergedLogException.class, () -> service.doBackgroundWork(0));
-    }
-
-    @Override
-    public boolean doAllConfirm() {
-        return doAllConfirm;
     }
 
     @Override

@@ -6,26 +6,25 @@ import org.junit.jupiter.api.Test;
 
 /** Which limits apply when the members report different ones. */
 class LimitAgreementTest {
-    private static final TableLimits EARLIER = new TableLimits(10, 100);
-    private static final TableLimits CERTAIN = new TableLimits(1, 100);
+    private static final TableLimits LOW = new TableLimits(10, 100);
     private static final TableLimits HIGH = new TableLimits(1000, 9000);
 
     @Test
     void aHigherLimitAppliesOnceEveryMemberHasReportedItToOneLeader() {
-        final LimitAgreement leader = new LimitAgreement(0, 3, HIGH, EARLIER, CERTAIN, EARLIER);
+        final LimitAgreement leader = new LimitAgreement(0, 3, HIGH, LOW);
         leader.onFollower(1, 1000, 9000);
-        assertEquals(EARLIER, leader.agreed());
+        assertEquals(LOW, leader.agreed());
 
         leader.onTerm();
         leader.onFollower(2, 2000, 5000);
-        assertEquals(EARLIER, leader.agreed());
+        assertEquals(LOW, leader.agreed());
         leader.onFollower(1, 1000, 9000);
         assertEquals(new TableLimits(1000, 5000), leader.agreed());
     }
 
     @Test
     void aSilentMemberDoesNotLowerTheLimitButALowerReportDoes() {
-        final LimitAgreement leader = new LimitAgreement(0, 3, HIGH, EARLIER, CERTAIN, HIGH);
+        final LimitAgreement leader = new LimitAgreement(0, 3, HIGH, HIGH);
         leader.onFollower(1, 1000, 9000);
         assertEquals(HIGH, leader.agreed());
 
@@ -34,27 +33,12 @@ class LimitAgreementTest {
     }
 
     @Test
-    void aMemberOfAnEarlierReleaseHoldsTheLimitDown() {
-        final LimitAgreement member = new LimitAgreement(0, 3, HIGH, EARLIER, CERTAIN, HIGH);
-        member.onFollower(1, 1000, 9000);
-        member.onFollower(2, 0, 0);
-        assertEquals(CERTAIN, member.agreed());
-
-        member.onLeader(1000, 9000);
-        assertEquals(HIGH, member.agreed());
-        member.onLeader(0, 0);
-        assertEquals(EARLIER, member.agreed());
-    }
-
-    @Test
     void noMemberGoesAboveItsOwnLimits() {
         final TableLimits own = new TableLimits(5, 5000);
-        final LimitAgreement member = new LimitAgreement(0, 3, own, EARLIER, CERTAIN, HIGH);
+        final LimitAgreement member = new LimitAgreement(0, 3, own, HIGH);
         assertEquals(own, member.agreed());
 
         member.onLeader(1000, 9000);
         assertEquals(own, member.agreed());
-        member.onLeader(0, 0);
-        assertEquals(new TableLimits(5, 100), member.agreed());
     }
 }

@@ -90,18 +90,4 @@ class QuorumTrackerTest {
         tracker.onConfirmation(0, 2, 2, 1000, false);
         return tracker;
     }
-
-    @Test
-    void offsetsNeedEveryMemberToReportInThisTerm() {
-        final QuorumTracker tracker = new QuorumTracker(0, 3);
-        tracker.onTerm(2);
-        tracker.onUpgraded(0, true);
-        tracker.onUpgraded(1, true);
-        tracker.onUpgraded(2, false);
-        assertFalse(tracker.areAllUpgraded());
-        tracker.onUpgraded(2, true);
-        assertTrue(tracker.areAllUpgraded());
-        tracker.onTerm(3);
-        assertFalse(tracker.areAllUpgraded());
-    }
 }

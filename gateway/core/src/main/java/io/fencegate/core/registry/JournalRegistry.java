@@ -65,6 +65,19 @@ public final class JournalRegistry {
         return entry == null ? Progress.NONE : progress.getOrDefault(entry.partition(), Progress.NONE);
     }
 
+    /**
+     * Returns the entry whose stamps a journal continues, or null. That is the same journal, wherever it runs now, or its
+     * parent before a split.
+     */
+    public JournalEntry entryContinuedBy(final JournalEntry journal) {
+        final JournalEntry known = findOverlap(journal.partition());
+        final boolean isContinued = known != null
+                && journal.journalId() == known.journalId()
+                && journal.floor() == known.floor()
+                && isPartOf(journal.partition(), known.partition());
+        return isContinued ? known : null;
+    }
+
     /** Returns the {@link BoundFloor} of the journal that serves a name, or 0 if it has none. Does not allocate. */
     public long boundFloorOf(final DirectBuffer name, final int offset, final int length) {
         int count = 1;

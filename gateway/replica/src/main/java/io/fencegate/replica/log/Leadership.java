@@ -106,8 +106,7 @@ public final class Leadership {
     }
 
     /**
-     * Takes a step towards numbering a journal from before offsets. Call it once per duty cycle while serving, and only
-     * if {@link io.fencegate.cluster.rules.QuorumTracker#areAllUpgraded()}.
+     * Takes a step towards numbering a journal from before offsets. Call it once per duty cycle while serving.
      *
      * @return the work count, which is 0 for a journal that is numbered
      */

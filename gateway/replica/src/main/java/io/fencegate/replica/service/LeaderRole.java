@@ -205,7 +205,7 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
     }
 
     private int assignOffsets() {
-        return !isNumbered && isServing && context.quorum().areAllUpgraded() ? leadership.assignOffsets() : 0;
+        return !isNumbered && isServing ? leadership.assignOffsets() : 0;
     }
 
     /** The lookup that fixes a replay's end is a read, so it waits for a barrier too. */

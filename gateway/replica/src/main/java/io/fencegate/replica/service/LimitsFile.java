@@ -3,7 +3,6 @@ package io.fencegate.replica.service;
 import io.fencegate.cluster.rules.LimitAgreement;
 import io.fencegate.cluster.rules.TableLimits;
 import io.fencegate.codecs.internal.SyncedFile;
-import io.fencegate.core.grant.ResourceName;
 import io.fencegate.journal.backup.FileCopy;
 import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.GatewayConfig;
@@ -24,11 +23,6 @@ public final class LimitsFile implements Agent {
 
     private static final int LENGTH_MAX = 64;
 
-    /** The space for names that earlier releases had by default and in their profiles, per resource. */
-    private static final long EARLIER_NAME_LENGTH = 32;
-
-    private static final long EARLIER_RESOURCES = 1 << 16;
-
     private final Path file;
     private final LimitAgreement agreement;
     private TableLimits stored;
@@ -39,13 +33,7 @@ public final class LimitsFile implements Agent {
         final FenceLimits own = config.fences();
         final TableLimits ownLimits = new TableLimits(own.resourcesMax(), own.nameBytesMax());
         stored = read().orElse(null);
-        agreement = new LimitAgreement(
-                memberId,
-                members,
-                ownLimits,
-                ofEarlierRelease(own),
-                certainOf(own),
-                stored == null ? ownLimits : stored);
+        agreement = new LimitAgreement(memberId, members, ownLimits, stored == null ? ownLimits : stored);
     }
 
     /** {@return the agreement whose result is stored} */
@@ -71,28 +59,6 @@ public final class LimitsFile implements Agent {
     @Override
     public String roleName() {
         return "gate-limits";
-    }
-
-    /** Returns the limits that an earlier release has with the same settings. */
-    private static TableLimits ofEarlierRelease(final FenceLimits own) {
-        final long byDefault = own.origin() == FenceLimits.Origin.PROFILE ? own.resourcesMax() : EARLIER_RESOURCES;
-        return new TableLimits(
-                own.isAutomatic() ? EARLIER_RESOURCES : own.resourcesMax(),
-                areNamesSet(own) ? own.nameBytesMax() : byDefault * EARLIER_NAME_LENGTH);
-    }
-
-    /**
-     * The operator may have raised a setting or chosen a larger profile along with the upgrade, so neither says anything
-     * about the others.
-     */
-    private static TableLimits certainOf(final FenceLimits own) {
-        return new TableLimits(
-                own.origin() == FenceLimits.Origin.OPERATOR ? TableLimits.NO_GROWTH : EARLIER_RESOURCES,
-                areNamesSet(own) ? TableLimits.NO_GROWTH : EARLIER_RESOURCES * EARLIER_NAME_LENGTH);
-    }
-
-    private static boolean areNamesSet(final FenceLimits own) {
-        return own.nameBytesMax() != (long) own.resourcesMax() * ResourceName.LENGTH_MAX;
     }
 
     private Optional<TableLimits> read() {

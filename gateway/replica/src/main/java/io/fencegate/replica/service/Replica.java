@@ -19,8 +19,6 @@ import io.fencegate.storage.replay.ReplayBounds;
 import java.security.SecureRandom;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A member's open resources: its journal, its two fence tables, and the gateway's agents.
@@ -28,7 +26,6 @@ import org.slf4j.LoggerFactory;
  * <p>Opened and used by the service thread, and closed after that thread has ended.
  */
 final class Replica implements AutoCloseable {
-    private static final Logger LOGGER = LoggerFactory.getLogger(Replica.class);
 
     private final MemberContext context;
     private final GatewayConfig config;
@@ -92,10 +89,6 @@ final class Replica implements AutoCloseable {
             limits = agreed;
             fences.limit((int) agreed.resources(), agreed.nameBytes());
             leaderMemory.fences().limit((int) agreed.resources(), agreed.nameBytes());
-            if (Math.min(agreed.resources(), agreed.nameBytes()) == TableLimits.NO_GROWTH) {
-                LOGGER.warn("the fence table does not grow until every member reports a higher limit; if one runs an"
-                        + " earlier release, upgrade it");
-            }
         }
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LimitsFileTest {
     private static final FenceLimits AUTOMATIC = new FenceLimits(1 << 20, 128L << 20, 64, FenceLimits.Origin.AUTOMATIC);
     private static final TableLimits MILLION = new TableLimits(1 << 20, 128L << 20);
-    private static final TableLimits EARLIER_DEFAULTS = new TableLimits(65_536, 2 << 20);
+    private static final TableLimits STORED = new TableLimits(65_536, 2 << 20);
 
     @TempDir
     Path directory;
@@ -55,42 +55,11 @@ class LimitsFileTest {
         Files.writeString(directory.resolve("limits"), "65536 2097152\n");
         final LimitAgreement leader = open(AUTOMATIC, members).agreement();
         for (int follower = 1; follower < members; follower++) {
-            assertEquals(EARLIER_DEFAULTS, leader.agreed());
+            assertEquals(STORED, leader.agreed());
             leader.onFollower(follower, MILLION.resources(), MILLION.nameBytes());
         }
 
         assertEquals(MILLION, leader.agreed());
-    }
-
-    @Test
-    void anEarlierReleaseIsAssumedToHaveTheSameSettings() {
-        assertEquals(
-                new TableLimits(200_000, 2 << 20), underEarlierRelease(new FenceLimits(200_000, 128 * 200_000, 64)));
-        assertEquals(new TableLimits(200_000, 8 << 20), underEarlierRelease(new FenceLimits(200_000, 8 << 20, 64)));
-    }
-
-    @Test
-    void besideAnEarlierReleaseOnlyItsDefaultsAreTrusted() {
-        assertEquals(EARLIER_DEFAULTS, besideEarlierRelease(AUTOMATIC));
-        assertEquals(
-                EARLIER_DEFAULTS,
-                besideEarlierRelease(new FenceLimits(1 << 20, 128L << 20, 64, FenceLimits.Origin.PROFILE)));
-        assertEquals(new TableLimits(1, 2 << 20), besideEarlierRelease(new FenceLimits(1 << 20, 128L << 20, 64)));
-        assertEquals(
-                new TableLimits(65_536, 1),
-                besideEarlierRelease(new FenceLimits(1 << 20, 8 << 20, 64, FenceLimits.Origin.AUTOMATIC)));
-    }
-
-    private TableLimits underEarlierRelease(final FenceLimits limits) {
-        final LimitAgreement follower = open(limits).agreement();
-        follower.onLeader(0, 0);
-        return follower.agreed();
-    }
-
-    private TableLimits besideEarlierRelease(final FenceLimits limits) {
-        final LimitAgreement leader = open(limits).agreement();
-        leader.onFollower(1, 0, 0);
-        return leader.agreed();
     }
 
     private LimitsFile open(final FenceLimits limits) {

@@ -65,7 +65,7 @@ public final class BootstrapTracker {
     }
 
     /** Proposes this node's configuration and the members' longest grant delay, unless the cluster is already bootstrapped. */
-    public void onNewTerm(final Cluster cluster, final long timestamp) {
+    public void propose(final Cluster cluster, final long timestamp) {
         if (isBootstrapped) {
             return;
         }

@@ -10,12 +10,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  * therefore switch at the same position, and a replay applies each entry under the rules in effect when it was written.
  *
  * <p>The entry is a timer whose ID carries the level. A node schedules it once every member has reported support for
- * that level. Only the leader's timers reach the log, and clients cannot forge one.
+ * that level. Only the leader's timers reach the log, and clients cannot forge one. A new log records its level before
+ * its bootstrap.
  *
  * <p>Runs on the service thread.
  */
 public final class FeatureLevel {
-    /** The rules of the first release. Every log starts at this level. */
+    /** The rules of the first release. A log has this level until it records another. */
     public static final int INITIAL = 1;
 
     /** A lease goes to the first waiter that has a session. */
@@ -23,9 +24,6 @@ public final class FeatureLevel {
 
     /** Snapshots store the holders' labels. */
     public static final int HOLDER_LABELS = 3;
-
-    /** Every node confirms log entries, and replaces an outdated directory by itself. */
-    public static final int CONFIRMATIONS = 4;
 
     /** The sequencer records which journal serves each partition. */
     public static final int JOURNAL_REGISTRY = 4;
@@ -35,9 +33,6 @@ public final class FeatureLevel {
 
     /** Gateways check in, and the registry stores their progress. */
     public static final int CHECK_INS = 6;
-
-    /** A node honours a grant delay at the bootstrap, which precedes every level's entry in the log. */
-    public static final int GRANT_DELAY = 6;
 
     /** Many clients can share a session, waiters need not repeat, and idle clients make room for new ones. */
     public static final int SHARED_SESSIONS = 7;
@@ -51,8 +46,8 @@ public final class FeatureLevel {
     /** The highest level that this release can apply. */
     public static final int SUPPORTED = CLOCK_TOKENS;
 
-    /** The lowest level that an operator can hold. Older releases cannot read all files that this one writes. */
-    public static final int HELD_MIN = CHECK_INS;
+    /** The level of 0.5.0: the lowest that an operator can hold, and that another member may report. */
+    public static final int HELD_MIN = HOST_CHANGES;
 
     /** The newest wire version of commands at each level, starting with {@link #INITIAL}. */
     private static final int[] WIRE_VERSIONS = {1, 1, 1, 2, 3, 4, 5, 6};
@@ -63,6 +58,7 @@ public final class FeatureLevel {
     private final SequencerCounters counters;
     private int level = INITIAL;
     private int proposed = INITIAL;
+    private int proposedForNewLog = INITIAL;
 
     /** Starts at the initial level. The counters publish the level, and supply the one that all members support. */
     public FeatureLevel(final SequencerCounters counters) {
@@ -99,6 +95,31 @@ public final class FeatureLevel {
     }
 
     /**
+     * Proposes the level of a log that is not bootstrapped yet. A member that has sent no status does not hold it down.
+     *
+     * @return false if the log has that level already
+     */
+    public boolean proposeForNewLog(final Cluster cluster, final long timestamp) {
+        withdraw(cluster);
+        final int heard = counters.featureLevelOfHeard();
+        if (heard <= level) {
+            return false;
+        }
+        proposed = heard;
+        proposedForNewLog = heard;
+        BootstrapTimer.schedule(cluster, TIMER_BASE + heard, timestamp);
+        return true;
+    }
+
+    /**
+     * Withdraws a proposal for a new log that the leader has not made, as in the replay of an older log. From now on every
+     * member must agree.
+     */
+    public void onBootstrapped(final Cluster cluster) {
+        withdraw(cluster);
+    }
+
+    /**
      * Applies a proposal from the log.
      *
      * @param timerId an ID for which {@link #isTimer} is true
@@ -128,9 +149,17 @@ public final class FeatureLevel {
         counters.onFeatureLevel(level);
     }
 
+    private void withdraw(final Cluster cluster) {
+        if (proposedForNewLog > level) {
+            BootstrapTimer.cancel(cluster, TIMER_BASE + proposedForNewLog);
+            proposed = level;
+        }
+        proposedForNewLog = INITIAL;
+    }
+
     /**
      * The first release ignores unknown timers, so after a downgrade it would continue under the old rules. It does
-     * stop at a message without a client session, so this logs one.
+     * stop at a message without a client session, so this logs one. Stored logs have it, and every node must offer it.
      */
     private static void stopFirstRelease(final Cluster cluster) {
         final UnsafeBuffer empty = new UnsafeBuffer(new byte[WireLimits.HEADER_LENGTH]);

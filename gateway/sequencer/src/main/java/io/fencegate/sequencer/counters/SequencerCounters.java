@@ -8,7 +8,6 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LiveLimits;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,6 +30,7 @@ public final class SequencerCounters implements LoginCounters {
     private final ServiceProgress progress = new ServiceProgress();
     private final AtomicInteger featureLevel = new AtomicInteger(1);
     private final AtomicInteger featureLevelOfAll = new AtomicInteger(1);
+    private final AtomicInteger featureLevelOfHeard = new AtomicInteger(1);
     private final AtomicLong grantDelayWantedMs = new AtomicLong();
     private final AtomicLong grantsWithheldMs = new AtomicLong();
     private final AtomicBoolean isRestoring = new AtomicBoolean();
@@ -40,7 +40,6 @@ public final class SequencerCounters implements LoginCounters {
     private final AtomicLong bootstrapsIgnored = new AtomicLong();
     private final AtomicLong keysRevision = new AtomicLong();
     private final AtomicLongArray keys = new AtomicLongArray(2);
-    private final AtomicReference<RollbackEvidence> rollbackEvidence = new AtomicReference<>();
     private final AtomicReference<LeaseLimits> limits = new AtomicReference<>();
     private final AtomicLong leases = new AtomicLong();
     private final AtomicLong waiters = new AtomicLong();
@@ -309,6 +308,16 @@ public final class SequencerCounters implements LoginCounters {
         featureLevelOfAll.set(level);
     }
 
+    /** Returns the feature level at which this node would start a new log. */
+    public int featureLevelOfHeard() {
+        return featureLevelOfHeard.get();
+    }
+
+    /** Records the lowest feature level that any member has reported. Called at start-up, and by the maintenance thread. */
+    public void onFeatureLevelOfHeard(final int level) {
+        featureLevelOfHeard.set(level);
+    }
+
     /** Returns the grant delay that this node proposes if it bootstraps the cluster, in milliseconds. */
     public long grantDelayWantedMs() {
         return grantDelayWantedMs.get();
@@ -337,16 +346,6 @@ public final class SequencerCounters implements LoginCounters {
     /** Records whether a restore is unfinished. */
     public void onRestoring(final boolean value) {
         isRestoring.set(value);
-    }
-
-    /** Returns the latest proof in the log that the sequencer was rolled back. */
-    public Optional<RollbackEvidence> rollbackEvidence() {
-        return Optional.ofNullable(rollbackEvidence.get());
-    }
-
-    /** Records a proof that the sequencer was rolled back. */
-    public void onRollbackEvidence(final RollbackEvidence evidence) {
-        rollbackEvidence.set(evidence);
     }
 
     /** Returns the access rules and limits, or null before the service has started. */

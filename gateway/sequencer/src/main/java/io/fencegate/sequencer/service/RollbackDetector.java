@@ -4,13 +4,11 @@ import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.lease.command.CheckInMac;
 import io.fencegate.core.lease.command.DecodedCommand;
-import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.JournalRegistry;
 import io.fencegate.core.registry.Progress;
-import io.fencegate.sequencer.counters.RollbackEvidence;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -34,7 +32,6 @@ final class RollbackDetector {
     private final TokenSequence tokens;
     private final JournalRegistry registry;
     private final Sealer sealer;
-    private final LogClock clock;
     private final BooleanSupplier isRebuilding;
     private final Consumer<RollbackEvidence> listener;
 
@@ -46,13 +43,11 @@ final class RollbackDetector {
             final TokenSequence tokens,
             final JournalRegistry registry,
             final Sealer sealer,
-            final LogClock clock,
             final BooleanSupplier isRebuilding,
             final Consumer<RollbackEvidence> listener) {
         this.tokens = tokens;
         this.registry = registry;
         this.sealer = sealer;
-        this.clock = clock;
         this.isRebuilding = isRebuilding;
         this.listener = listener;
     }
@@ -86,13 +81,14 @@ final class RollbackDetector {
 
     /** Examines a check-in before it is applied. */
     void onCheckIn(final CheckIn request, final long mac) {
+        final JournalEntry registered = registry.entryContinuedBy(request.journal());
         if (request.kind() != CheckIn.Kind.REPORT
-                || !registry.entries().contains(request.journal())
+                || registered == null
                 || !sealer.hasKey()
                 || !CheckInMac.verifies(sealer, mac, request)) {
             return;
         }
-        final Progress known = registry.progressOf(request.journal());
+        final Progress known = registry.progressOf(registered);
         final long stamps = known.reports().get(request.member()).stamp().count();
         if (stamps > 0 && request.next().count() > stamps + 1) {
             report("a gateway has made check-ins that this sequencer has forgotten: partition="
@@ -119,6 +115,6 @@ final class RollbackDetector {
     }
 
     private void report(final String finding) {
-        listener.accept(new RollbackEvidence(finding, clock.timestampMs(), !gaps.isEmpty()));
+        listener.accept(new RollbackEvidence(finding, !gaps.isEmpty()));
     }
 }

@@ -83,6 +83,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private Cluster cluster;
     private boolean isLeader;
     private Consumer<String> notices = notice -> {};
+    private Consumer<RollbackEvidence> proofs = found -> {};
     private WaiterListener waiters = WaiterListener.NONE;
     private SealKeyState restoredKeys = SealKeyState.NONE;
     private boolean restoredBootstrapped;
@@ -118,7 +119,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         final AccessProcessor access = new AccessProcessor(table.access(), responses, watches);
         journals = new RegistryProcessor(features, tokens, responses, keys.sealer(), clock);
         rollbacks = new RollbackDetector(
-                tokens, journals.registry(), keys.sealer(), clock, this::isRebuilding, counters::onRollbackEvidence);
+                tokens, journals.registry(), keys.sealer(), this::isRebuilding, found -> proofs.accept(found));
         processor = new CommandProcessor(
                 table,
                 new CommandProcessor.Administration(access, journals, rollbacks),
@@ -169,9 +170,12 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         sessions.onNewTerm();
         journals.onNewTerm(table.revision() > 0);
         keys.onNewTerm(cluster, timestamp);
-        bootstrap.onNewTerm(cluster, timestamp);
-        timer.onNewTerm(cluster, timestamp);
         features.onNewTerm();
+        // Commands are refused until the bootstrap, so none of a new log precedes its feature level.
+        if (!bootstrap.isBootstrapped() && !features.proposeForNewLog(cluster, timestamp)) {
+            bootstrap.propose(cluster, timestamp);
+        }
+        timer.onNewTerm(cluster, timestamp);
         features.propose(cluster, timestamp);
         counters.onApplied(cluster.logPosition());
     }
@@ -208,6 +212,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         final BootstrapTimer proposal = BootstrapTimer.of(correlationId);
         if (proposal == BootstrapTimer.CONFIG) {
             withholdGrants(bootstrap.onFired(cluster, correlationId), timestamp);
+            features.onBootstrapped(cluster);
         } else if (proposal == BootstrapTimer.KEY) {
             keys.onFired(cluster, correlationId);
         } else if (Retirement.isTimer(correlationId)) {
@@ -221,6 +226,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
                 journals.onLevelRaised(levelBefore, table.revision() > 0);
                 applyLevel();
             }
+            bootstrap.propose(cluster, timestamp);
         } else if (timer.onFired(correlationId)) {
             if (table.sweep(logTimeMs, WORK_PER_TICK) >= WORK_PER_TICK) {
                 timer.scheduleSoon(cluster, timestamp);
@@ -525,6 +531,11 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     private LeaseMachineState state() {
         return new LeaseMachineState(clock, tokens, table);
+    }
+
+    /** Sets the listener for proofs of a rollback, which a replay finds again. Call it before the service starts. */
+    public void proofs(final Consumer<RollbackEvidence> listener) {
+        proofs = listener;
     }
 
     /** Sets the listener for grants from a queue. Call it before the service starts. */

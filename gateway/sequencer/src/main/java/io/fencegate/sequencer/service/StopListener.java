@@ -42,4 +42,14 @@ public interface StopListener {
     default void onProgress(final int memberId, final String message) {
         // Progress is optional.
     }
+
+    /**
+     * Reports the first proof that the sequencer was rolled back. The node applies no later entry until this returns.
+     *
+     * @param evidence the proof
+     * @return false if the node's next start must report it again
+     */
+    default boolean onRollback(final RollbackEvidence evidence) {
+        return true;
+    }
 }

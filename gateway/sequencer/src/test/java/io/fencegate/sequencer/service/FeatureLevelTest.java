@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Token;
+import io.fencegate.core.grant.TokenClock;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
 import io.fencegate.sequencer.counters.SequencerCounters;
@@ -30,6 +31,52 @@ class FeatureLevelTest {
         assertEquals(GONE, nextHolder(fixture));
         assertTrue(fixture.timers.containsKey(LEVEL_TIMER + 2));
         assertEquals(1, fixture.counters.featureLevel());
+    }
+
+    @Test
+    void aNewLogHasItsLevelBeforeItsFirstCommand() {
+        final long nowMs = 1_800_000_000_000L;
+        final ServiceFixture fixture = newLog(FeatureLevel.SUPPORTED);
+        assertEquals(List.of(LEVEL_TIMER + FeatureLevel.SUPPORTED), proposals(fixture));
+
+        fixture.fire(LEVEL_TIMER + FeatureLevel.SUPPORTED, nowMs);
+        assertFalse(fixture.counters.isFounded());
+        proposals(fixture).forEach(id -> fixture.fire(id, nowMs));
+        fixture.open(HOLDER, nowMs);
+        fixture.setFloor(HOLDER, nowMs, 1, TokenClock.at(nowMs - 60_000));
+        fixture.acquire(HOLDER, nowMs, HOLDER, 1, 0);
+
+        // Only the rules of the clock range put the tokens above those that a lost sequencer has issued since the
+        // floor.
+        final long token = Long.parseLong(fixture.takeSaid().getLast().replaceAll(".* token=(\\d+) .*", "$1"));
+        assertTrue(token > TokenClock.at(nowMs) && token < TokenClock.at(nowMs + 1000), Token.describe(token));
+    }
+
+    @Test
+    void aLaterLeaderBootstrapsALogThatHasOnlyItsLevel() {
+        final ServiceFixture fixture = newLog(FeatureLevel.SUPPORTED);
+        fixture.fire(LEVEL_TIMER + FeatureLevel.SUPPORTED, 1000);
+        fixture.timers.clear();
+
+        fixture.term(1, 1000);
+
+        assertTrue(fixture.counters.isFounded());
+    }
+
+    /** The upgraded node has not heard the member of 0.5.0, which would stop at its level. */
+    @Test
+    void theReplayOfAnOlderLogLeavesNoProposal() {
+        final ServiceFixture older = newLog(FeatureLevel.INITIAL);
+        final ServiceFixture upgraded = newLog(FeatureLevel.SUPPORTED);
+
+        proposals(older).forEach(id -> upgraded.fire(id, 1000));
+
+        assertTrue(upgraded.counters.isFounded());
+        assertEquals(List.of(), proposals(upgraded));
+        upgraded.counters.onFeatureLevelOfAll(FeatureLevel.SUPPORTED);
+        upgraded.open(HOLDER, 1000);
+        upgraded.describe(HOLDER, 1000, HOLDER, 1);
+        assertEquals(List.of(LEVEL_TIMER + FeatureLevel.SUPPORTED), proposals(upgraded));
     }
 
     @Test
@@ -84,6 +131,20 @@ class FeatureLevelTest {
         assertEquals(1, features.wireVersion());
         features.raise(FeatureLevel.SUPPORTED);
         assertEquals(WireLimits.COMMAND_VERSION, features.wireVersion());
+    }
+
+    private static ServiceFixture newLog(final int levelOfHeard) {
+        final ServiceFixture fixture = new ServiceFixture().start();
+        fixture.counters.onFeatureLevelOfHeard(levelOfHeard);
+        fixture.termOnly(0, 1000);
+        return fixture;
+    }
+
+    /** Returns the timers of levels and of the bootstrap. */
+    private static List<Long> proposals(final ServiceFixture fixture) {
+        return fixture.timers.keySet().stream()
+                .filter(id -> id < 0 || FeatureLevel.isTimer(id))
+                .toList();
     }
 
     /** Each client has the session of its own number; that of the first waiter is closed. */

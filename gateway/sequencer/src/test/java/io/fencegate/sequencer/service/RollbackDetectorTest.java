@@ -10,7 +10,6 @@ import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.lease.command.CheckInMac;
 import io.fencegate.core.lease.command.DecodedCommand;
-import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
@@ -18,11 +17,9 @@ import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.JournalRegistry;
 import io.fencegate.core.registry.RegistryAction;
 import io.fencegate.core.registry.Stamp;
-import io.fencegate.sequencer.counters.RollbackEvidence;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +39,7 @@ class RollbackDetectorTest {
     private final List<RollbackEvidence> found = new ArrayList<>();
     private boolean isRebuilding;
     private final RollbackDetector detector =
-            new RollbackDetector(tokens, registry, sealer, new LogClock(), () -> isRebuilding, found::add);
+            new RollbackDetector(tokens, registry, sealer, () -> isRebuilding, found::add);
 
     @BeforeEach
     void issueTwoTokens() {
@@ -105,6 +102,28 @@ class RollbackDetectorTest {
     }
 
     @Test
+    void aForgottenCheckInIsProofWhereverTheJournalRunsNow() {
+        report(SINGLE, 9, 0);
+        final List<JournalEntry> same = List.of(
+                new JournalEntry(Partition.WHOLE, 1, 0, 0, "b"),
+                MEMBERS,
+                new JournalEntry(new Partition(1, 2), 1, 0, 0, "b"));
+
+        for (final JournalEntry journal : same) {
+            assertFalse(isProof(sealer, checkIn(journal, 10, 0)), journal::toString);
+            assertTrue(isProof(sealer, checkIn(journal, 11, 0)), journal::toString);
+        }
+    }
+
+    @Test
+    void theStampsOfAnotherJournalOrFloorProveNothing() {
+        report(SINGLE, 9, 0);
+
+        assertFalse(isProof(sealer, checkIn(new JournalEntry(Partition.WHOLE, 2, 0, 0, "a"), 11, 0)));
+        assertFalse(isProof(sealer, checkIn(new JournalEntry(Partition.WHOLE, 1, 1, 0, "a"), 11, 0)));
+    }
+
+    @Test
     void aMembersNewFenceIsProofIfItWasNeverIssued() {
         assertFalse(isProof(sealer, checkIn(MEMBERS, 1, Token.of(5, 1))));
         report(MEMBERS, 1, 0);
@@ -137,6 +156,7 @@ class RollbackDetectorTest {
     @Test
     void anEarlierTicketProvesNothingUntilARebuiltSequencerHasRaisedItsTokens() {
         final ServiceFixture node = new ServiceFixture(SealKey.Source.of(KEY)).start();
+        node.service.proofs(found::add);
         node.counters.onGrantDelayWanted(1000);
         node.term(0, 1000);
         node.open(1, 5000);
@@ -145,10 +165,10 @@ class RollbackDetectorTest {
         present(node, 1, Token.of(5, 1));
         node.setFloor(1, 5000, 2, Token.of(5, 1));
         present(node, 3, Token.of(0, 9));
-        assertEquals(Optional.empty(), node.counters.rollbackEvidence());
+        assertEquals(List.of(), found);
 
         present(node, 4, Token.of(70_000, 1));
-        assertTrue(node.counters.rollbackEvidence().isPresent());
+        assertEquals(1, found.size());
     }
 
     private void present(final ServiceFixture node, final long requestId, final long token) {

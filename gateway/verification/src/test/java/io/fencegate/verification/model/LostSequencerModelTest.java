@@ -24,6 +24,7 @@ class LostSequencerModelTest {
     private static final String NO_ALARM = "NoFalseAlarm";
     private static final String RISE = "TokensRise";
     private static final String STOPPED = "NoGrantAfterAStop";
+    private static final String KEPT = "ProofIsKept";
     private static final String PROOF = "LostTicketsAreProof";
 
     /** With fewer states, the model has lost behaviours, and proves less. */
@@ -33,6 +34,8 @@ class LostSequencerModelTest {
             new Rule("an empty directory does not start", RISE),
             new Rule("a copy does not start", RISE),
             new Rule("the proof is stored", STOPPED),
+            new Rule("a replay finds the proof", KEPT),
+            new Rule("the proof is stored before a snapshot", KEPT),
             new Rule("a proof is sealed", NO_ALARM),
             new Rule("a gap starts at the next token", NO_ALARM),
             new Rule("tickets prove nothing during a restore", NO_ALARM),
@@ -51,7 +54,7 @@ class LostSequencerModelTest {
 
     @Test
     void theInvariantsHoldInEveryState() throws IOException, InterruptedException {
-        final TlcResult result = check("nothing", String.join(" ", NO_ALARM, RISE, STOPPED, PROOF));
+        final TlcResult result = check("nothing", String.join(" ", NO_ALARM, RISE, STOPPED, KEPT, PROOF));
 
         assertEquals(TlcResult.HOLDS, result.exitCode(), result.output());
         assertTrue(result.distinctStates() >= STATES_MIN, result.output());

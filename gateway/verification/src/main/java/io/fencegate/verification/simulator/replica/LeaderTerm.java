@@ -29,7 +29,6 @@ final class LeaderTerm {
         tracker = new QuorumTracker(memberId, members);
         handOver = new HandOverRule(members);
         tracker.onTerm(term);
-        tracker.onUpgraded(memberId, true);
         reported = new int[members];
         reportedInTerm = new int[members];
         heardNs = new long[members];

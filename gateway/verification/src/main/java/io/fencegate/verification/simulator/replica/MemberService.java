@@ -127,7 +127,7 @@ final class MemberService implements AutoCloseable {
     /** Sends what was decided to the log. Returns whether the log applied back pressure. */
     boolean afterRequests() {
         isBackPressured = false;
-        if (isServing && disk.isUpgraded() && quorum.areAllUpgraded()) {
+        if (isServing && disk.isUpgraded()) {
             leadership.assignOffsets();
         }
         if (leadership != null) {

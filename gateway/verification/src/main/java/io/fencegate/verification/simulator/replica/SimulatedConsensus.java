@@ -220,7 +220,6 @@ final class SimulatedConsensus {
     private void onReport(final MemberMessage.Report report, final long nowNs) {
         if (state == State.LEADER) {
             leaderTerm.onPosition(report.sender(), report.logTerm(), report.logEnd(), nowNs);
-            leaderTerm.tracker().onUpgraded(report.sender(), true);
             if (report.logTerm() == log.term() && report.confirmed() > 0) {
                 leaderTerm
                         .handOver()

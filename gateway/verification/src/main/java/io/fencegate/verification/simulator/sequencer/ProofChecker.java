@@ -8,7 +8,7 @@ import io.fencegate.codecs.wire.RaiseFloorEncoder;
 import io.fencegate.codecs.wire.StandingDecoder;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.TokenClock;
-import io.fencegate.sequencer.counters.RollbackEvidence;
+import io.fencegate.sequencer.service.RollbackEvidence;
 import io.fencegate.verification.simulator.environment.FaultCounters;
 import io.fencegate.verification.simulator.environment.FaultKind;
 import java.util.Arrays;

@@ -2,8 +2,8 @@ package io.fencegate.verification.simulator.sequencer;
 
 import io.fencegate.core.grant.TokenClock;
 import io.fencegate.sequencer.bootstrap.BootstrapTracker;
-import io.fencegate.sequencer.counters.RollbackEvidence;
 import io.fencegate.sequencer.service.Retirement;
+import io.fencegate.sequencer.service.RollbackEvidence;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;

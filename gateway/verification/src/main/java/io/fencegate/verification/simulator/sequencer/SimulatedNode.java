@@ -7,10 +7,10 @@ import io.aeron.cluster.service.Cluster.Role;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.counters.CounterMirror;
-import io.fencegate.sequencer.counters.RollbackEvidence;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.Retirement;
+import io.fencegate.sequencer.service.RollbackEvidence;
 import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.sequencer.snapshot.RecordSink;
 import io.fencegate.sequencer.snapshot.SnapshotAdapter;
@@ -51,6 +51,7 @@ final class SimulatedNode extends Actor {
     /** The position of the snapshot that it started from, or 0. */
     private int restored;
 
+    private RollbackEvidence evidence;
     private long clockOffsetMs;
     private boolean isDetached;
 
@@ -107,12 +108,14 @@ final class SimulatedNode extends Actor {
         // all.
         final boolean proposes = index > 0 || settings.hasCheckIns() || settings.hasResizes();
         counters.onFeatureLevelOfAll(proposes ? FeatureLevel.SUPPORTED : FeatureLevel.INITIAL);
+        counters.onFeatureLevelOfHeard(counters.featureLevelOfAll());
         counters.onGrantDelayWanted(cluster.grantDelayMs());
         service = new SequencerService(
                 new BootstrapConfig(cluster.resizes().members(), settings.tickMs(), settings.limits()),
                 settings.keys(),
                 counters,
                 new CounterMirror(index, Admission.SESSIONS_MAX_DEFAULT, counters));
+        service.proofs(found -> evidence = found);
         service.origin(
                 () -> Optional.ofNullable(snapshot == null ? cluster.resizes().origin() : null));
         context = new NodeContext<>(index);
@@ -255,9 +258,9 @@ final class SimulatedNode extends Actor {
 
     /** Returns the proof of a rollback that the service finds in the command, or null. */
     private RollbackEvidence deliver(final ClientSession session, final long timestamp, final byte[] command) {
-        final RollbackEvidence before = counters.rollbackEvidence().orElse(null);
+        evidence = null;
         service.onSessionMessage(session, timestamp, new UnsafeBuffer(command), 0, command.length, null);
-        return counters.rollbackEvidence().filter(found -> found != before).orElse(null);
+        return evidence;
     }
 
     /** Applies a command that is not in the log, so the node's state is useless afterwards. */

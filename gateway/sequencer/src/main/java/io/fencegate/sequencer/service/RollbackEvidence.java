@@ -1,10 +1,9 @@
-package io.fencegate.sequencer.counters;
+package io.fencegate.sequencer.service;
 
 /**
  * Proof that the sequencer has lost a part of its log. Immutable.
  *
  * @param finding what was presented, for the operator
- * @param timestampMs the leader's wall-clock time at which it was logged
  * @param isAfterElection false if the log has had one leader only, so that it is new and not an earlier state
  */
-public record RollbackEvidence(String finding, long timestampMs, boolean isAfterElection) {}
+public record RollbackEvidence(String finding, boolean isAfterElection) {}
