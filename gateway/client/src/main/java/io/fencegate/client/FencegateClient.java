@@ -29,6 +29,7 @@ import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.link.HostSource;
 import io.fencegate.client.link.JvmFlags;
+import io.fencegate.client.link.Server;
 import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogState;
 import io.fencegate.client.log.ResourceInfo;
@@ -38,7 +39,6 @@ import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.client.session.LinkDelay;
 import io.fencegate.client.session.lease.HeldLease;
 import io.fencegate.client.session.lease.LeaseState;
-import io.fencegate.client.unload.RecordMethodCache;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Verdict;
@@ -707,14 +707,16 @@ public final class FencegateClient implements AutoCloseable {
      * Internal: for callers that report outages. From this call on, polls keep connecting to the sequencer, and to a
      * gateway that was needed but unreachable, even if no call waits for them.
      *
-     * @return {@code "sequencer"} or {@code "gateway"} while that server has no session with this client; otherwise
+     * @return the sequencer or the gateway while that server has no session with this client; otherwise
      *     null
      */
-    public String unreachableServer() {
+    public Server unreachableServer() {
         if (leases != null && (isClosed || !leases.checkSession())) {
-            return "sequencer";
+            return Server.SEQUENCER;
         }
-        return gateways != null && (isClosed || !gateways.checkSessions() || fetches.isAnyMissed()) ? "gateway" : null;
+        return gateways != null && (isClosed || !gateways.checkSessions() || fetches.isAnyMissed())
+                ? Server.GATEWAY
+                : null;
     }
 
     /**
@@ -803,7 +805,6 @@ public final class FencegateClient implements AutoCloseable {
         try {
             isClosed = true;
             CloseHelper.quietCloseAll(fetches, gateways, leases, link, relay, ownHosts);
-            RecordMethodCache.evict();
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

@@ -15,6 +15,7 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.fetch.PendingList;
+import io.fencegate.client.link.Server;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.core.grant.Grant;
@@ -139,7 +140,7 @@ class LeaderFailoverTest {
         leader.pauseSessions(true);
 
         final PendingRead read = new PendingRead(client, "orders");
-        pollUntil(client, () -> read.poll() == null && "gateway".equals(client.unreachableServer()));
+        pollUntil(client, () -> read.poll() == null && client.unreachableServer() == Server.GATEWAY);
 
         leader.pauseSessions(false);
         pollUntil(client, () -> read.poll() != null);
@@ -166,7 +167,7 @@ class LeaderFailoverTest {
         final PendingList second = new PendingList("", "", 1);
         second.attach(client.fetchLinks());
 
-        pollUntil(client, () -> "gateway".equals(client.unreachableServer()));
+        pollUntil(client, () -> client.unreachableServer() == Server.GATEWAY);
         pollUntil(client, () -> seeksLeader(second));
     }
 

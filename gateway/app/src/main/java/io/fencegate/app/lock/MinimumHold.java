@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Implements {@code --hold-at-least}. A release with a delay hands the remaining time to the sequencer. Below feature
- * level 5 a last renewal does that. A renewal never shortens a lease, so if the lease would last too long, this waits for
+ * Implements {@code --hold-at-least}. A release with a delay hands the remaining time to the sequencer. If the lease
+ * must not be shortened, a last renewal does that. A renewal never shortens a lease, so if the lease would last too long, this waits for
  * the minimum to pass and the caller releases it.
  *
  * <p>Runs on the main thread.
@@ -91,7 +91,8 @@ final class MinimumHold {
         }
         // A running keeper would adopt the short TTL of the renewals below, and warn that the lease is about to expire.
         kept.keeper().close();
-        if (mayRelease && tryReleaseLater(client, kept)) {
+        if (mayRelease) {
+            releaseLater(client, kept);
             return kept.isLost() ? Outcome.NONE : Outcome.LEFT_TO_EXPIRE;
         }
         if (kept.deadlineNs() - endNs > minimum.toNanos() / EXCESS_DIVISOR) {
@@ -119,11 +120,10 @@ final class MinimumHold {
                         + " run CMD too early: resource=" + loss.resource() + " end=" + loss.end());
     }
 
-    /** Returns false only if the sequencer does not know the command. */
-    private boolean tryReleaseLater(final FencegateClient client, final KeptLease kept) {
+    private void releaseLater(final FencegateClient client, final KeptLease kept) {
         final Lease lease = kept.keeper().lease();
         try {
-            return client.leaseCalls().tryReleaseLater(lease.grant(), remainingMs());
+            client.leaseCalls().releaseLater(lease.grant(), remainingMs());
         } catch (final LeaseLostException lost) {
             kept.onLost(lost);
         } catch (final FencegateException failure) {
@@ -131,7 +131,6 @@ final class MinimumHold {
                     "could not pass the rest of --hold-at-least to the sequencer, so the lease may end after"
                             + " --ttl instead: resource=" + lease.resource() + "; " + failure.getMessage());
         }
-        return true;
     }
 
     /** Finds out whether the lease ended while CMD ran, with the shortest renewal. No release follows at once. */

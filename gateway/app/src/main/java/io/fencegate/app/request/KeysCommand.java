@@ -5,9 +5,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
-import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.Configuration;
-import io.fencegate.assembly.config.Settings;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.UnsafeKeyException;
@@ -91,7 +89,7 @@ public final class KeysCommand extends ClientCommand {
     protected int execute(final FencegateClient client) {
         try {
             final LiveKeys live = client.keys().live();
-            printKeys(action == null ? live : client.keys().change(change(live), isForced, secret()));
+            printKeys(action == null ? live : client.keys().change(change(live), isForced));
             return ExitCode.DONE.code();
         } catch (final UnsafeKeyException unsafe) {
             throw refusal(unsafe);
@@ -139,12 +137,6 @@ public final class KeysCommand extends ClientCommand {
                             + "; to switch to another key, add a new one with: fencegate keygen --append",
                     Json.object().put("verdict", "KEY_RETIRED").put("fingerprint", Formats.fingerprint(sealing)));
         }
-    }
-
-    private String secret() {
-        final boolean isInSecretFile =
-                configuration.get(Settings.SEAL_KEY_FILE).equals(configuration.get(Settings.CLUSTER_SECRET_FILE));
-        return isInSecretFile ? ClusterSecret.fingerprint(configuration) : "";
     }
 
     private CommandException refusal(final UnsafeKeyException unsafe) {

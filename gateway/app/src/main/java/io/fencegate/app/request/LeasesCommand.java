@@ -11,14 +11,12 @@ import io.fencegate.client.query.ListQuery;
 import io.fencegate.client.query.WaitersQuery;
 import io.fencegate.client.session.lease.LeaseInfo;
 import io.fencegate.client.session.lease.WaiterInfo;
-import io.fencegate.client.session.lease.WaiterPage;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.access.HolderIdentity;
 import java.lang.annotation.Target;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.node.ObjectNode;
@@ -69,25 +67,23 @@ public final class LeasesCommand extends ClientCommand {
                 print(
                         lease,
                         lease.waiters() == 0
-                                ? Optional.of(List.of())
-                                : calls.call(new WaitersQuery(lease.name())).map(WaiterPage::waiters));
+                                ? List.of()
+                                : calls.call(new WaitersQuery(lease.name())).waiters());
             }
             after = page.size() < PAGE_SIZE ? null : page.get(PAGE_SIZE - 1).name();
         }
         return ExitCode.DONE.code();
     }
 
-    /** An older sequencer has neither an age nor a queue to print. */
-    private void print(final LeaseInfo lease, final Optional<List<WaiterInfo>> queue) {
-        final int waiters = queue.map(List::size).orElse(lease.waiters());
+    private void print(final LeaseInfo lease, final List<WaiterInfo> queue) {
+        final int waiters = queue.size();
         final ObjectNode json = Formats.putToken(Json.object().put("resource", lease.name()), lease.token())
                 .put("clientId", Formats.clientId(lease.clientId()))
                 .put("remainingMs", lease.remainingMs())
                 .put("waiters", waiters);
         Formats.putIdentity(json, lease.identity());
         lease.ageMs().ifPresent(ageMs -> json.put("ageMs", ageMs));
-        queue.ifPresent(known -> json.putArray("queue")
-                .addAll(known.stream().map(LeasesCommand::jsonOf).toList()));
+        json.putArray("queue").addAll(queue.stream().map(LeasesCommand::jsonOf).toList());
         print(
                 json,
                 String.format(
@@ -101,7 +97,7 @@ public final class LeasesCommand extends ClientCommand {
                         principalOf(lease.identity()),
                         labelOf(lease.identity())));
         if (!json()) {
-            queue.ifPresent(this::printWaiters);
+            printWaiters(queue);
         }
     }
 

@@ -47,13 +47,10 @@ public final class Leases {
      *
      * @param name the lock's name
      * @return the waiters, the first in the queue first
-     * @throws UnsupportedOperationException if the sequencer is below feature level 7
      */
     public List<WaiterInfo> waiters(final String name) {
         nameCheck.accept(name);
-        return queries.call(new WaitersQuery(name))
-                .orElseThrow(() -> new UnsupportedOperationException(WaitersQuery.UNSUPPORTED))
-                .waiters();
+        return queries.call(new WaitersQuery(name)).waiters();
     }
 
     /**

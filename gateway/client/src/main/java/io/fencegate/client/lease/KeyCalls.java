@@ -60,20 +60,8 @@ public final class KeyCalls {
      * @return the live keys after the change
      */
     public LiveKeys change(final KeyChange change, final boolean isForced) {
-        return change(change, isForced, "");
-    }
-
-    /**
-     * Internal: also checks nodes of earlier releases, which report only the hash of their secret file.
-     *
-     * @param change the change, signed with the newest live key
-     * @param isForced whether a node that cannot be checked is assumed to have the key
-     * @param secret the hash of a cluster's secret file that has the key, or empty
-     * @return the live keys after the change
-     */
-    public LiveKeys change(final KeyChange change, final boolean isForced, final String secret) {
         if (change.action() == Action.ADD && mayBecomeLive(change)) {
-            requireOnServers(change.fingerprint(), isForced, secret);
+            requireOnServers(change.fingerprint(), isForced);
         }
         return call(
                 LeaseCommand.changeKey(clientId, handles.nextRequestId(), change),
@@ -87,12 +75,11 @@ public final class KeyCalls {
                 || change.revision() == live.revision() && !live.fingerprints().contains(change.fingerprint());
     }
 
-    private void requireOnServers(final long fingerprint, final boolean isForced, final String secret) {
+    private void requireOnServers(final long fingerprint, final boolean isForced) {
         // The check asks up to three groups of servers in turn.
         final Duration timeout = Duration.ofNanos(handles.engine().times().callTimeoutNs() / 3);
         new KeyCheck(
                         String.format("%016x", fingerprint),
-                        secret,
                         server -> StatusQuery.start(server, timeout),
                         report -> handles.await(report::isDone))
                 .require(endpoints, isForced);

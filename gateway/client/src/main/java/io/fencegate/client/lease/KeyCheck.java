@@ -29,23 +29,19 @@ final class KeyCheck {
     private final List<String> lacking = new ArrayList<>();
     private final List<String> unchecked = new ArrayList<>();
     private final String fingerprint;
-    private final String secret;
     private final Function<HostPort, CompletableFuture<StatusReport>> query;
     private final Consumer<Future<?>> waiter;
 
     /**
      * Creates a check.
      *
-     * @param secret the hash of a cluster's secret file that has the key, or empty
      * @param waiter keeps the client's leases alive until a query has ended
      */
     KeyCheck(
             final String fingerprint,
-            final String secret,
             final Function<HostPort, CompletableFuture<StatusReport>> query,
             final Consumer<Future<?>> waiter) {
         this.fingerprint = fingerprint;
-        this.secret = secret;
         this.query = query;
         this.waiter = waiter;
     }
@@ -91,10 +87,9 @@ final class KeyCheck {
         final String name = "sequencer node " + node + " at " + address;
         try {
             final Map<String, String> process = await(address).join().process();
-            final boolean hasSameSecret = !secret.isEmpty() && secret.equals(process.get("secret"));
             if (lacksKey(process)) {
                 lacking.add(name);
-            } else if (!process.containsKey("keys") && !hasSameSecret) {
+            } else if (!process.containsKey("keys")) {
                 unchecked.add(name + " (it reports no key file, and may run an earlier release)");
             }
         } catch (final CompletionException silent) {

@@ -194,15 +194,10 @@ public final class LeaseCalls implements AutoCloseable {
      *
      * @param grant the lease's grant
      * @param delayMs up to 24 h
-     * @return false if the sequencer is below feature level 5; the lease is then unchanged
      */
-    public boolean tryReleaseLater(final Grant grant, final long delayMs) {
+    public void releaseLater(final Grant grant, final long delayMs) {
         final LeaseResponse response = handles.call(LeaseCommand.release(handles.nextRequestId(), grant, delayMs));
-        if (response.verdict() == LeaseVerdict.MALFORMED) {
-            return false;
-        }
         Refusals.check(grant, response, LeaseVerdict.RELEASED);
-        return true;
     }
 
     /**

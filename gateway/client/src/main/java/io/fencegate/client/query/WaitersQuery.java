@@ -5,17 +5,11 @@ import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.WaiterInfo;
 import io.fencegate.client.session.lease.WaiterPage;
-import io.fencegate.core.grant.LeaseVerdict;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
-/** Lists a lock's waiters in queue order. The result is empty below feature level 7, where they are only counted. */
-public final class WaitersQuery implements LeaseQuery<Optional<WaiterPage>> {
-    /** Why there is no result. */
-    public static final String UNSUPPORTED =
-            "The sequencer lists waiters from feature level 7. Upgrade all of its nodes, and do not hold the level back.";
-
+/** Lists a lock's waiters in queue order. */
+public final class WaitersQuery implements LeaseQuery<WaiterPage> {
     private final List<WaiterInfo> waiters = new ArrayList<>();
     private final String name;
     private final int enough;
@@ -54,13 +48,10 @@ public final class WaitersQuery implements LeaseQuery<Optional<WaiterPage>> {
     }
 
     @Override
-    public Optional<WaiterPage> result(final LeaseResponse last) {
-        if (last.verdict() == LeaseVerdict.MALFORMED) {
-            return Optional.empty();
-        }
+    public WaiterPage result(final LeaseResponse last) {
         if (last.verdict() != null) {
             throw Refusals.of(name, 0, last);
         }
-        return Optional.of(new WaiterPage(List.copyOf(waiters), cursor));
+        return new WaiterPage(List.copyOf(waiters), cursor);
     }
 }

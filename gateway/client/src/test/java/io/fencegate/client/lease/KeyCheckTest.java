@@ -55,12 +55,10 @@ class KeyCheckTest {
     }
 
     @Test
-    void anEarlierReleaseNeedsTheSameSecretFile() {
+    void aNodeThatReportsNoKeysNeedsForce() {
         report("b", "secret", "another");
         assertRefused(false, "cannot check the key file of sequencer node 1");
-
-        report("b", "secret", "ours");
-        assertDoesNotThrow(() -> check(false));
+        assertDoesNotThrow(() -> check(true));
     }
 
     @Test
@@ -84,7 +82,7 @@ class KeyCheckTest {
     }
 
     private void check(final boolean isForced) {
-        new KeyCheck("new", "ours", this::query, report -> {}).require(endpoints, isForced);
+        new KeyCheck("new", this::query, report -> {}).require(endpoints, isForced);
     }
 
     private CompletableFuture<StatusReport> query(final HostPort address) {

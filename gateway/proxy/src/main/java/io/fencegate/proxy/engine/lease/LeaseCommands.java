@@ -13,9 +13,7 @@ import io.fencegate.core.grant.LastEnd;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Ticket;
-import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.lease.command.LeaseLimits;
-import io.fencegate.proxy.backend.Failure;
 import io.fencegate.proxy.backend.Renewed;
 import io.fencegate.proxy.backend.Result;
 import io.fencegate.proxy.engine.call.Call;
@@ -100,12 +98,7 @@ public final class LeaseCommands {
 
     public static Call<?> waiters(
             final Scope scope, final String name, final long cursor, final Result<WaiterPage> result) {
-        final Runnable unsupported =
-                () -> result.onFailure(new Failure(Verdict.UNSUPPORTED.name(), WaitersQuery.UNSUPPORTED));
-        return query(
-                scope,
-                new WaitersQuery(name, cursor, WAITERS_PER_PAGE),
-                new Callbacks<>(page -> page.ifPresentOrElse(result::onSuccess, unsupported), result::onFailure));
+        return query(scope, new WaitersQuery(name, cursor, WAITERS_PER_PAGE), result);
     }
 
     public static Call<LastEnd> lastEnd(final Scope scope, final Grant grant, final Result<LastEnd> result) {

@@ -7,6 +7,7 @@ import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.external.LockService;
+import io.fencegate.client.link.Server;
 
 /** A {@link Tenure} whose lock comes from a {@link LockService}, through an {@link ExternalHolder}. */
 final class ExternalTenure extends Tenure {
@@ -55,7 +56,7 @@ final class ExternalTenure extends Tenure {
                     new NotReachableException("The lock service did not respond in time: resource=" + name, null));
         }
         if (loop.isReconnecting() && slot.isTryOverdue(waiter, nowNs)) {
-            waiter.completeExceptionally(loop.timedOut("gateway", name));
+            waiter.completeExceptionally(loop.timedOut(Server.GATEWAY, name));
         }
         if (waiter.isDone()) {
             return startRelease();
@@ -83,7 +84,7 @@ final class ExternalTenure extends Tenure {
             return step;
         }
         if (!waiter.mayRetryAfter(refusal)) {
-            waiter.completeExceptionally(refusal == null ? loop.timedOut("gateway", slot.name()) : refusal);
+            waiter.completeExceptionally(refusal == null ? loop.timedOut(Server.GATEWAY, slot.name()) : refusal);
         }
         return startRelease();
     }
@@ -124,8 +125,8 @@ final class ExternalTenure extends Tenure {
     }
 
     @Override
-    protected String awaitedServer() {
-        return step == Step.OPENING ? "gateway" : "lock service";
+    protected Server awaitedServer() {
+        return step == Step.OPENING ? Server.GATEWAY : Server.LOCK_SERVICE;
     }
 
     @Override

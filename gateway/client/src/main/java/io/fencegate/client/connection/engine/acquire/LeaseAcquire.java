@@ -13,6 +13,7 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.WaitCancelledException;
 import io.fencegate.client.error.WaitTimedOutException;
 import io.fencegate.client.gateway.SealRetry;
+import io.fencegate.client.link.Server;
 import io.fencegate.client.session.engine.LeaseMachine;
 import io.fencegate.client.session.lease.Fence;
 import java.util.concurrent.TimeUnit;
@@ -218,7 +219,7 @@ final class LeaseAcquire {
 
     private void failIfTryIsOverdue(final long nowNs) {
         if (!waiter.isDone() && slot.isTryOverdue(waiter, nowNs)) {
-            waiter.completeExceptionally(loop.timedOut("sequencer", slot.name()));
+            waiter.completeExceptionally(loop.timedOut(Server.SEQUENCER, slot.name()));
         }
     }
 

@@ -11,6 +11,7 @@ import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.link.Server;
 import io.fencegate.client.session.engine.LeaseMachine;
 import io.fencegate.client.session.engine.TickCheck;
 import io.fencegate.client.session.lease.KeeperNews;
@@ -357,8 +358,8 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
     }
 
     @Override
-    protected String awaitedServer() {
-        return step == Step.OPENING && !isOpen() ? "gateway" : "sequencer";
+    protected Server awaitedServer() {
+        return step == Step.OPENING && !isOpen() ? Server.GATEWAY : Server.SEQUENCER;
     }
 
     @Override

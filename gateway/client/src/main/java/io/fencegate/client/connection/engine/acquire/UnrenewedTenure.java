@@ -5,6 +5,7 @@ import io.fencegate.client.connection.engine.lock.LockRequest;
 import io.fencegate.client.connection.engine.lock.LockSlot;
 import io.fencegate.client.connection.engine.lock.Waiter;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
+import io.fencegate.client.link.Server;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +59,7 @@ final class UnrenewedTenure extends LeaseTenure {
         }
         checkHeld();
         if (!result.getNow(false)) {
-            throw loop.timedOut("sequencer", slot.name());
+            throw loop.timedOut(Server.SEQUENCER, slot.name());
         }
     }
 

@@ -3,6 +3,7 @@ package io.fencegate.client.connection.engine.lock;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.link.Server;
 import io.fencegate.client.session.WakeupScheduler;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -111,7 +112,7 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         }
         if (loop.isSequencerUnreachable()) {
             // A queue position says nothing about the lock now. A response within the grace period clears this.
-            waiter.outage = outage("sequencer");
+            waiter.outage = outage(Server.SEQUENCER);
         }
         if (firstWaiter() == waiter) {
             return;
@@ -174,11 +175,11 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
 
     /** Ends a wait for which no server has reported whether the lock is free. */
     void giveUp(final Waiter waiter) {
-        waiter.outage = outage(tenure == null ? "sequencer" : tenure.awaitedServer());
+        waiter.outage = outage(tenure == null ? Server.SEQUENCER : tenure.awaitedServer());
         withdraw(waiter);
     }
 
-    private NotReachableException outage(final String server) {
+    private NotReachableException outage(final Server server) {
         return new NotReachableException(
                 "Gave up on a lock that may be free, because the " + server + " did not respond: resource=" + name
                         + ". Check that it is running and reachable.",
@@ -332,7 +333,7 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         final boolean isBlockedTry =
                 next != null && next.isTry && tenure != null && (tenure.waiter != next || tenure.isReleasing());
         if (isBlockedTry && hasPassed(next.createdNs + loop.timeoutNs(), nowNs)) {
-            next.completeExceptionally(loop.timedOut("sequencer", name));
+            next.completeExceptionally(loop.timedOut(Server.SEQUENCER, name));
             run();
         }
         return next;

@@ -532,7 +532,9 @@ public final class LockTable implements Task, LoopLocks {
     /** Whether a lock can be unavailable although nobody holds it, as far as the connection knows. */
     boolean mayWithholdGrants() {
         return source.isSequencer()
-                && (loop.isDamaged() || loop.isReconnecting() || loop.sequencer().mayWithholdGrants());
+                && (loop.isDamaged()
+                        || loop.isReconnecting()
+                        || loop.sequencer().mayWithholdGrants());
     }
 
     WakeupScheduler<LockSlot> scheduler() {

@@ -12,6 +12,7 @@ import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.gateway.WriterErrors;
+import io.fencegate.client.link.Server;
 import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.OfferCode;
 import io.fencegate.client.session.writer.Request;
@@ -412,7 +413,7 @@ public final class LockWriter implements Polled {
 
     private void checkTime(final long startNs) {
         if (System.nanoTime() - startNs > loop.timeoutNs() && loop.locked(() -> isTimedOut(startNs))) {
-            throw loop.timedOut("gateway", resource());
+            throw loop.timedOut(Server.GATEWAY, resource());
         }
     }
 

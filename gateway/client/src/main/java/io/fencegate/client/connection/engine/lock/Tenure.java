@@ -7,6 +7,7 @@ import io.fencegate.client.connection.engine.future.WriteFailures;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.link.Server;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
 import java.time.Duration;
@@ -75,7 +76,7 @@ public abstract class Tenure {
     protected abstract boolean isResting();
 
     /** Returns the server whose response this tenure is waiting for. */
-    protected abstract String awaitedServer();
+    protected abstract Server awaitedServer();
 
     /** Whether the lock is known to be held now. */
     protected abstract boolean isConfirmed();

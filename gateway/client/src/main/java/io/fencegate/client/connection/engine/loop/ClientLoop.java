@@ -13,6 +13,7 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.link.DaemonThreads;
 import io.fencegate.client.link.Libraries;
 import io.fencegate.client.link.OutOfMemory;
+import io.fencegate.client.link.Server;
 import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.client.session.LinkDelay;
 import io.fencegate.client.session.writer.WindowPool;
@@ -140,7 +141,7 @@ public final class ClientLoop {
     }
 
     /** Waits for the first client, or throws as if {@code server} had not responded. It also ends a grace period after a wait. */
-    public void awaitClient(final String server, final String resource, final long waitNs) {
+    public void awaitClient(final Server server, final String resource, final long waitNs) {
         final long startNs = System.nanoTime();
         while (!Futures.await(started, LOGIN_CHECK_NS)) {
             checkFirstLogin();
@@ -196,8 +197,8 @@ public final class ClientLoop {
     }
 
     /** Returns the server to which there is no session, or null. */
-    String unreachableServer() {
-        return client == null ? "sequencer" : client.unreachableServer();
+    Server unreachableServer() {
+        return client == null ? Server.SEQUENCER : client.unreachableServer();
     }
 
     /** Returns what keeps the connection from a session, if that is more than a silent server, or else null. */
@@ -313,7 +314,7 @@ public final class ClientLoop {
     }
 
     public boolean isSequencerUnreachable() {
-        return isDamaged || "sequencer".equals(unreachableServer());
+        return isDamaged || unreachableServer() == Server.SEQUENCER;
     }
 
     /** Returns how long a call waits without progress. */
@@ -334,11 +335,11 @@ public final class ClientLoop {
         return locked(() -> client == null ? "" : client.noLeaderReport());
     }
 
-    public NotReachableException timedOut(final String server, final String resource) {
+    public NotReachableException timedOut(final Server server, final String resource) {
         return new NotReachableException(
                 "The " + server + " did not respond in time: unreachable=" + server + " resource=" + resource
                         + " timeoutMs=" + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
-                        + (server.equals("gateway") ? noLeaderReport() : "")
+                        + (server == Server.GATEWAY ? noLeaderReport() : "")
                         + ". Check that it is running at the address in the connection string.",
                 connectFailure());
     }

@@ -1,6 +1,7 @@
 package io.fencegate.client.connection.engine.loop;
 
 import io.fencegate.client.connection.engine.callback.ClientLog;
+import io.fencegate.client.link.Server;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,14 +13,17 @@ public final class Reachability implements Task {
     private static final long OUTAGE_MIN_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final String PROXY = "proxy";
 
     private final List<Runnable> observers = new ArrayList<>();
     private final ClientLoop loop;
     private final String description;
     private long reachedNs = System.nanoTime();
     private boolean wasReached = true;
-    private String reported;
+    private boolean isOutageReported;
+
+    /** The server of the reported outage; null if there is none, or the client itself was discarded. */
+    private Server reported;
+
     private String reportedMessage;
     private long checkedNs = reachedNs;
 
@@ -31,7 +35,7 @@ public final class Reachability implements Task {
     }
 
     public boolean isInOutage() {
-        return loop.locked(() -> reported != null || !loop.hasConnected());
+        return loop.locked(() -> isOutageReported || !loop.hasConnected());
     }
 
     /** Runs library code with the loop's mutex: now, after each change, and when the connection closes. */
@@ -47,11 +51,11 @@ public final class Reachability implements Task {
         if (loop.isClosed()) {
             return false;
         }
-        final String server = loop.unreachableServer();
+        final Server server = loop.unreachableServer();
         if (server == null && !loop.hasConnected()) {
             loop.onConnected();
             report(null, Level.INFO, "Connected to Fencegate:");
-        } else if (server == null && reported != null) {
+        } else if (server == null && isOutageReported) {
             final long outageMs = TimeUnit.NANOSECONDS.toMillis(nowNs - reachedNs);
             report(null, Level.INFO, "Reconnected to Fencegate: outageMs=" + outageMs);
             loop.observers().onReconnected();
@@ -66,23 +70,24 @@ public final class Reachability implements Task {
     }
 
     /** The cause of a proxy's outage can change, as when it returns with a certificate that is not trusted. */
-    private void reportOutage(final String missing, final long nowNs) {
-        if (reported != null && nowNs - checkedNs < CHECK_INTERVAL_NS) {
+    private void reportOutage(final Server missing, final long nowNs) {
+        if (isOutageReported && nowNs - checkedNs < CHECK_INTERVAL_NS) {
             return;
         }
         checkedNs = nowNs;
-        final String server = loop.lacksProxy() ? PROXY : missing;
+        final Server server = loop.lacksProxy() ? Server.PROXY : missing;
         final Throwable cause = loop.connectFailure();
         final String message = "The " + server + " is unreachable; reconnecting: unreachable=" + server
                 + (cause == null ? "" : " cause=\"" + cause.getMessage() + '"');
-        if (!server.equals(reported) || server.equals(PROXY) && !message.equals(reportedMessage)) {
+        if (server != reported || server == Server.PROXY && !message.equals(reportedMessage)) {
             reportedMessage = message;
             report(server, Level.WARNING, message);
         }
     }
 
-    private void report(final String server, final Level level, final String message) {
+    private void report(final Server server, final Level level, final String message) {
         loop.log().post(level, ClientLog.Topic.CONNECTION, message + " connection=" + description);
+        isOutageReported = level == Level.WARNING;
         reported = server;
         observers.forEach(Runnable::run);
     }
@@ -105,8 +110,8 @@ public final class Reachability implements Task {
 
     @Override
     public void onClientGone(final String reason) {
-        if (!loop.isClosed() && reported == null && loop.hasConnected()) {
-            report("client", Level.WARNING, "Reconnecting to Fencegate, because " + reason + ":");
+        if (!loop.isClosed() && !isOutageReported && loop.hasConnected()) {
+            report(null, Level.WARNING, "Reconnecting to Fencegate, because " + reason + ":");
         }
     }
 }

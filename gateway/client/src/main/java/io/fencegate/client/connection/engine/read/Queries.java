@@ -10,6 +10,7 @@ import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.lease.WatchListener;
+import io.fencegate.client.link.Server;
 import io.fencegate.client.query.LeaseQuery;
 import io.fencegate.client.semaphore.Deadline;
 import io.fencegate.client.sequencer.Refusals;
@@ -52,10 +53,10 @@ public final class Queries {
     public Queries(final ClientLoop loop, final SharedReads feeds) {
         this.loop = loop;
         this.feeds = feeds;
-        descriptions = new QueryQueue<>(loop, "sequencer", COMMANDS_MAX, LeaseState::token);
-        confirmations = new QueryQueue<>(loop, "sequencer", COMMANDS_MAX, LeaseResponse::token);
-        others = new QueryQueue<>(loop, "sequencer", OTHERS_MAX, isDone -> 0);
-        opens = new QueryQueue<>(loop, "gateway", OTHERS_MAX, isDone -> 0);
+        descriptions = new QueryQueue<>(loop, Server.SEQUENCER, COMMANDS_MAX, LeaseState::token);
+        confirmations = new QueryQueue<>(loop, Server.SEQUENCER, COMMANDS_MAX, LeaseResponse::token);
+        others = new QueryQueue<>(loop, Server.SEQUENCER, OTHERS_MAX, isDone -> 0);
+        opens = new QueryQueue<>(loop, Server.GATEWAY, OTHERS_MAX, isDone -> 0);
 
         loop.add(descriptions);
         loop.add(confirmations);
@@ -71,7 +72,7 @@ public final class Queries {
     public Optional<LastRecord> read(final String name, final Deadline deadline) {
         loop.checkGateway();
         try {
-            loop.awaitClient("gateway", name, deadline.remaining().toNanos());
+            loop.awaitClient(Server.GATEWAY, name, deadline.remaining().toNanos());
             return Optional.of(readsOf(name)
                     .call(
                             name,
@@ -174,7 +175,8 @@ public final class Queries {
         return loop.locked(() -> {
             loop.checkOpen();
             return reads.computeIfAbsent(loop.client().partitionOf(resource), partition -> {
-                final QueryQueue<LastRecord> queue = new QueryQueue<>(loop, "gateway", READS_MAX, LastRecord::token);
+                final QueryQueue<LastRecord> queue =
+                        new QueryQueue<>(loop, Server.GATEWAY, READS_MAX, LastRecord::token);
                 loop.add(queue);
                 return queue;
             });

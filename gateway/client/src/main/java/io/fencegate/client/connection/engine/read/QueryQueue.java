@@ -6,6 +6,7 @@ import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.connection.engine.loop.Task;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.link.Server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +22,7 @@ import java.util.function.ToLongFunction;
 final class QueryQueue<T> implements Task {
     private final List<Query> queries = new ArrayList<>();
     private final ClientLoop loop;
-    private final String server;
+    private final Server server;
     private final int window;
     private final ToLongFunction<T> tokenOf;
     private long anyProgressNs = System.nanoTime();
@@ -43,7 +44,7 @@ final class QueryQueue<T> implements Task {
         }
     }
 
-    QueryQueue(final ClientLoop loop, final String server, final int window, final ToLongFunction<T> tokenOf) {
+    QueryQueue(final ClientLoop loop, final Server server, final int window, final ToLongFunction<T> tokenOf) {
         this.loop = loop;
         this.server = server;
         this.window = window;

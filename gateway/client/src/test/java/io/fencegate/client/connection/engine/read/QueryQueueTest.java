@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.connection.engine.loop.ClientSource;
+import io.fencegate.client.link.Server;
 import io.fencegate.testsupport.Await;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
@@ -20,7 +21,7 @@ class QueryQueueTest {
         final ClientSource unused = (ClientSource) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {ClientSource.class}, (source, method, arguments) -> null);
         final ClientLoop loop = new ClientLoop(unused, Duration.ofMinutes(1));
-        final QueryQueue<Long> queue = new QueryQueue<>(loop, "gateway", 1, token -> token);
+        final QueryQueue<Long> queue = new QueryQueue<>(loop, Server.GATEWAY, 1, token -> token);
         final Thread caller = new Thread(() -> queue.call("orders", client -> () -> null));
         caller.setUncaughtExceptionHandler((thread, closed) -> {});
         caller.start();
