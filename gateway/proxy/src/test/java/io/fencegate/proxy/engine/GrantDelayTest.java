@@ -106,7 +106,9 @@ class GrantDelayTest {
 
     @Test
     void theProxysTriesFail() {
-        final TestConnection proxy = backends.connect(backends.start(servers.clientConfig()));
+        final ClientBackend backend = backends.start(servers.clientConfig());
+        backends.runUntil(() -> backend.unreachableServer() == null);
+        final TestConnection proxy = backends.connect(backend);
         for (final long waitMs : new long[] {0, WAIT.toMillis()}) {
             final RequestId request = new RequestId("a-request-that-can-be-repeated", waitMs);
             for (final Reply<?> reply : List.of(
