@@ -1,5 +1,6 @@
 package io.fencegate.cluster;
 
+import io.fencegate.cluster.aeron.ClusterInternals;
 import io.fencegate.cluster.config.NodeConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class NodeLauncher implements AutoCloseable {
 
     /** Locks and verifies the directories of all the nodes, which are ordered by member ID. */
     public NodeLauncher(final List<NodeConfig> configs) {
+        ClusterInternals.check();
         this.configs = List.copyOf(configs);
         try {
             configs.forEach(config -> directories.add(NodeDirectories.open(config)));

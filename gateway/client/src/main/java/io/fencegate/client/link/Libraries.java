@@ -1,6 +1,7 @@
 package io.fencegate.client.link;
 
 import io.fencegate.transport.driver.DriverExecutor;
+import io.fencegate.transport.driver.DriverInternals;
 import java.security.CodeSource;
 import java.util.concurrent.ThreadFactory;
 
@@ -29,6 +30,11 @@ public final class Libraries {
     /** Throws an {@link IllegalStateException} if Aeron's media driver is missing, too old or too new to embed. */
     public static void checkDriver() {
         require(DRIVER + "$Context", DriverExecutor.THREAD_FACTORY_SETTER, ThreadFactory.class);
+        try {
+            DriverInternals.check();
+        } catch (final IllegalStateException | LinkageError incompatible) {
+            throw explain(incompatible);
+        }
     }
 
     /** Returns an exception that names the error, the libraries in use and the remedy. */

@@ -3,9 +3,7 @@ package io.fencegate.cluster.aeron;
 import io.aeron.Counter;
 import io.aeron.archive.Archive;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
-import java.util.concurrent.CountDownLatch;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersManager;
 
@@ -32,30 +30,13 @@ public final class ClientTimeouts {
      * Extends a service's termination hook, before its launch. The client holds its lock while it waits for the service to
      * stop, and the service needs that lock first, so both would wait for 15 s.
      * <a href="https://github.com/aeron-io/aeron/pull/2205">Aeron pull request 2205</a> fixes that.
-     *
-     * @throws IllegalStateException if this version of Aeron has other methods
      */
     public static void preventDeadlock(final ClusteredServiceContainer.Context service) {
-        final Method abortLatch;
-        try {
-            abortLatch = ClusteredServiceContainer.Context.class.getDeclaredMethod("abortLatch");
-            abortLatch.setAccessible(true);
-        } catch (final NoSuchMethodException changed) {
-            throw unsupported(changed);
-        }
         final Runnable hook = service.terminationHook();
         // The hook is the last step of the service's last duty cycle.
         service.terminationHook(() -> {
             hook.run();
-            try {
-                ((CountDownLatch) abortLatch.invoke(service)).countDown();
-            } catch (final ReflectiveOperationException changed) {
-                throw unsupported(changed);
-            }
+            ClusterInternals.abortLatch(service).countDown();
         });
-    }
-
-    private static IllegalStateException unsupported(final ReflectiveOperationException changed) {
-        return new IllegalStateException("this version of aeron-cluster is not supported: " + changed, changed);
     }
 }

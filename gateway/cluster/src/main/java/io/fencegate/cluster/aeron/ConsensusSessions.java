@@ -7,8 +7,6 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.WheelTimerServiceSupplier;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.ControlledFragmentHandler;
-import java.lang.reflect.Field;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -18,23 +16,15 @@ import org.agrona.BitUtil;
  * Gives access to a consensus module's client sessions and ingress handlers, for which Aeron has no API in a cluster
  * with a service.
  *
- * <p>It relies on {@code ConsensusModuleAgent} passing itself to the timer service's supplier, and on the private fields
- * below. No upstream issue is known.
+ * <p>It relies on {@code ConsensusModuleAgent} passing itself to the timer service's supplier, and on
+ * {@link ClusterInternals}. No upstream issue is known.
  *
  * <p>The consensus thread, except for the static methods.
  */
 public final class ConsensusSessions {
-    private static final Field INGRESS = field("cluster.ConsensusModuleAgent", "ingressAdapter");
-    private static final Field UDP_ASSEMBLER = field("cluster.IngressAdapter", "udpFragmentAssembler");
-    private static final Field IPC_ASSEMBLER = field("cluster.IngressAdapter", "ipcFragmentAssembler");
-    private static final Field HANDLER = field("ControlledFragmentAssembler", "delegate");
-    private static final Field MANAGER = field("cluster.ConsensusModuleAgent", "sessionManager");
-    private static final Field SESSIONS = field("cluster.SessionManager", "sessions");
-    private static final Field NEXT_SESSION_ID = field("cluster.SessionManager", "nextSessionId");
-    private static final Field HAS_LEADER_EVENT = field("cluster.ClusterSession", "hasNewLeaderEventPending");
-
     private final ConsensusModule.Context context;
     private ConsensusModuleControl agent;
+    private ClusterInternals internals;
     private LongConsumer dutyCycle;
 
     private ConsensusSessions(final ConsensusModule.Context context) {
@@ -52,6 +42,7 @@ public final class ConsensusSessions {
         final ConsensusSessions sessions = new ConsensusSessions(context);
         context.timerServiceSupplier((unit, agent) -> {
             sessions.agent = (ConsensusModuleControl) agent;
+            sessions.internals = new ClusterInternals(sessions.agent);
             // The timers are Aeron's default ones.
             final long tick = unit.convert(context.wheelTickResolutionNs(), TimeUnit.NANOSECONDS);
             return new WheelTimerServiceSupplier(
@@ -68,7 +59,7 @@ public final class ConsensusSessions {
         install(context, sessions -> {
             final ControlledFragmentHandler discard =
                     (buffer, offset, length, header) -> ControlledFragmentHandler.Action.CONTINUE;
-            set(HANDLER, sessions.assembler(UDP_ASSEMBLER), discard);
+            ClusterInternals.setHandler(sessions.internals.udpIngress(), discard);
             return nowMs -> {};
         });
     }
@@ -102,54 +93,24 @@ public final class ConsensusSessions {
 
     /** Returns the ID that a leader gives the next session. */
     long nextSessionId() {
-        return (Long) get(NEXT_SESSION_ID, get(MANAGER, agent));
+        return internals.nextSessionId();
     }
 
     /** Cancels the {@code NewLeaderEvent}s that Aeron has yet to send, and reports their sessions' IDs. */
     void takeLeaderEvents(final LongConsumer sessionIds) {
-        for (final Object session : (List<?>) get(SESSIONS, get(MANAGER, agent))) {
-            if ((Boolean) get(HAS_LEADER_EVENT, session)) {
-                set(HAS_LEADER_EVENT, session, false);
-                sessionIds.accept(((ClusterClientSession) session).id());
+        for (final Object element : internals.sessions()) {
+            final ClusterClientSession session = (ClusterClientSession) element;
+            if (ClusterInternals.takeLeaderEvent(session)) {
+                sessionIds.accept(session.id());
             }
         }
     }
 
     /** Sends the reassembled messages of UDP and IPC to a handler, and returns Aeron's, which is the same for both. */
     ControlledFragmentHandler replaceIngress(final ControlledFragmentHandler handler) {
-        final Object replaced = get(HANDLER, assembler(UDP_ASSEMBLER));
-        set(HANDLER, assembler(UDP_ASSEMBLER), handler);
-        set(HANDLER, assembler(IPC_ASSEMBLER), handler);
-        return (ControlledFragmentHandler) replaced;
-    }
-
-    private Object assembler(final Field transport) {
-        return get(transport, get(INGRESS, agent));
-    }
-
-    private static Object get(final Field field, final Object owner) {
-        try {
-            return field.get(owner);
-        } catch (final IllegalAccessException impossible) {
-            throw new IllegalStateException("cannot read a field that was made accessible", impossible);
-        }
-    }
-
-    private static void set(final Field field, final Object owner, final Object value) {
-        try {
-            field.set(owner, value);
-        } catch (final IllegalAccessException impossible) {
-            throw new IllegalStateException("cannot set a field that was made accessible", impossible);
-        }
-    }
-
-    private static Field field(final String type, final String name) {
-        try {
-            final Field field = Class.forName("io.aeron." + type).getDeclaredField(name);
-            field.setAccessible(true);
-            return field;
-        } catch (final ReflectiveOperationException changed) {
-            throw new IllegalStateException("this version of aeron-cluster is not supported: " + changed, changed);
-        }
+        final ControlledFragmentHandler replaced = internals.udpIngress().delegate();
+        ClusterInternals.setHandler(internals.udpIngress(), handler);
+        ClusterInternals.setHandler(internals.ipcIngress(), handler);
+        return replaced;
     }
 }

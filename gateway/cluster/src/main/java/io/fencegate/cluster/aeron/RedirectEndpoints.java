@@ -3,7 +3,6 @@ package io.fencegate.cluster.aeron;
 import io.aeron.cluster.ConsensusModule;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.Topology;
-import java.lang.reflect.Field;
 import java.util.List;
 
 /**
@@ -16,35 +15,24 @@ import java.util.List;
  */
 public final class RedirectEndpoints {
     private final Topology topology;
-    private volatile Target target;
+    private volatile ClusterInternals target;
     private List<MemberAddress> addresses = List.of();
     private String endpoints;
-
-    private record Target(Object agent, Field endpoints) {}
 
     /** Does nothing if the topology's addresses are fixed. */
     public RedirectEndpoints(final Topology topology) {
         this.topology = topology;
     }
 
-    /**
-     * Applies to the module from now on.
-     *
-     * @throws IllegalStateException if this version of Aeron has other fields
-     */
+    /** Applies to the module from now on. */
     public void attach(final ConsensusModule module) {
-        try {
-            final Object agent = field(module, "conductor").get(module);
-            target = new Target(agent, field(agent, "ingressEndpoints"));
-        } catch (final ReflectiveOperationException changed) {
-            throw new IllegalStateException("this version of aeron-cluster is not supported: " + changed, changed);
-        }
+        target = ClusterInternals.of(module);
     }
 
     /** Call it at the end of each duty cycle. */
     public void onDutyCycle() {
         final List<MemberAddress> current = topology.addresses().get();
-        final Target module = target;
+        final ClusterInternals module = target;
         if (module == null || current.isEmpty()) {
             return;
         }
@@ -52,16 +40,6 @@ public final class RedirectEndpoints {
             addresses = current;
             endpoints = MemberAddress.ingressEndpoints(current);
         }
-        try {
-            module.endpoints().set(module.agent(), endpoints);
-        } catch (final IllegalAccessException impossible) {
-            throw new IllegalStateException("cannot set a field that was made accessible", impossible);
-        }
-    }
-
-    private static Field field(final Object owner, final String name) throws NoSuchFieldException {
-        final Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
+        module.setIngressEndpoints(endpoints);
     }
 }

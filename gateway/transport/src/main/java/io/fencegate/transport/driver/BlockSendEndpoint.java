@@ -7,7 +7,6 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
-import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
@@ -33,9 +32,6 @@ public class BlockSendEndpoint extends LossTolerantSendEndpoint {
 
     /** After a loss or an error, datagrams are sent singly, in case the device mishandles the offload. */
     private static final long OFFLOAD_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
-    /** Null if this version of Aeron has no such field. */
-    private static final Field MTU_LENGTH = findMtuLength();
 
     private final Long2ObjectHashMap<Progress> publications = new Long2ObjectHashMap<>();
     private final SetupFlyweight setup = new SetupFlyweight();
@@ -76,13 +72,12 @@ public class BlockSendEndpoint extends LossTolerantSendEndpoint {
         // control.
         final boolean isSuitable =
                 udpChannel.isManualControlMode() || !udpChannel.hasTag() && !udpChannel.isMultiDestination();
-        try {
-            if (MTU_LENGTH != null && isSuitable && MTU_LENGTH.getInt(publication) >= defaultMtuLength) {
-                publications.put(Frames.key(publication), new Progress(MTU_LENGTH.getInt(publication)));
-                MTU_LENGTH.setInt(publication, BLOCK_LENGTH);
+        final int realLength = DriverInternals.mtuLength(publication);
+        if (isSuitable && realLength >= defaultMtuLength) {
+            publications.put(Frames.key(publication), new Progress(realLength));
+            if (!DriverInternals.trySetMtuLength(publication, BLOCK_LENGTH)) {
+                publications.remove(Frames.key(publication));
             }
-        } catch (final IllegalAccessException forbidden) {
-            publications.remove(Frames.key(publication));
         }
     }
 
@@ -218,14 +213,5 @@ public class BlockSendEndpoint extends LossTolerantSendEndpoint {
             return;
         }
         super.resolutionChange(endpoint, address);
-    }
-
-    private static Field findMtuLength() {
-        try {
-            final Field field = NetworkPublication.class.getDeclaredField("mtuLength");
-            return field.trySetAccessible() ? field : null;
-        } catch (final NoSuchFieldException otherVersion) {
-            return null;
-        }
     }
 }

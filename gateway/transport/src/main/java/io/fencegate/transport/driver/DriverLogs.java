@@ -7,7 +7,6 @@ import io.aeron.driver.buffer.RawLog;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -62,14 +61,8 @@ public final class DriverLogs implements LogFactory {
     public static DriverLogs install(
             final MediaDriver.Context context, final Optional<Group> group, final Optional<Overflow> overflow) {
         final DriverLogs logs = new DriverLogs(context, group, overflow);
-        try {
-            // The interface is public, but Aeron's setter is not.
-            final Method setter = MediaDriver.Context.class.getDeclaredMethod("logFactory", LogFactory.class);
-            setter.setAccessible(true);
-            setter.invoke(context, logs);
-        } catch (final ReflectiveOperationException changed) {
-            throw new IllegalStateException("cannot set the log factory of this version of Aeron", changed);
-        }
+        DriverInternals.check();
+        DriverInternals.setLogFactory(context, logs);
         return logs;
     }
 

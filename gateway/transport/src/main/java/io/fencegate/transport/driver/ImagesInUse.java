@@ -1,9 +1,6 @@
 package io.fencegate.transport.driver;
 
 import io.aeron.Image;
-import io.aeron.LogBuffers;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.util.HashSet;
 import java.util.Set;
 import org.agrona.concurrent.NanoClock;
@@ -20,13 +17,13 @@ import org.agrona.concurrent.NanoClock;
  */
 public final class ImagesInUse {
     private static final long FOREVER_NS = Long.MAX_VALUE / 2;
-    private static final VarHandle LOG_BUFFERS = logBuffersField();
 
     private final Set<Image> images = new HashSet<>();
     private final NanoClock conductorClock;
 
     /** Takes the clock of the Aeron client that owns the images. */
     public ImagesInUse(final NanoClock conductorClock) {
+        DriverInternals.check();
         this.conductorClock = conductorClock;
     }
 
@@ -50,15 +47,6 @@ public final class ImagesInUse {
     }
 
     private void unmapAfter(final Image image, final long delayNs) {
-        ((LogBuffers) LOG_BUFFERS.get(image)).lingerDeadlineNs(conductorClock.nanoTime() + delayNs);
-    }
-
-    private static VarHandle logBuffersField() {
-        try {
-            return MethodHandles.privateLookupIn(Image.class, MethodHandles.lookup())
-                    .findVarHandle(Image.class, "logBuffers", LogBuffers.class);
-        } catch (final ReflectiveOperationException changed) {
-            throw new IllegalStateException("unsupported Aeron version: cannot access Image.logBuffers", changed);
-        }
+        DriverInternals.logBuffers(image).lingerDeadlineNs(conductorClock.nanoTime() + delayNs);
     }
 }

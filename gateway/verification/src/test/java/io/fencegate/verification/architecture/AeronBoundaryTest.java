@@ -1,5 +1,6 @@
 package io.fencegate.verification.architecture;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.Dependency;
@@ -8,10 +9,15 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.fencegate.client.broken.UsesAeronInternals;
+import io.fencegate.cluster.aeron.ClusterInternals;
+import io.fencegate.transport.driver.DriverInternals;
+import io.fencegate.transport.driver.PrivateMembers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +68,21 @@ class AeronBoundaryTest {
         assertTrue(uses.isEmpty(), () -> "move these behind a boundary:\n" + String.join("\n", uses));
     }
 
+    @Test
+    void oneClassInEachBoundaryHoldsAllAccessToPrivateMembers() {
+        assertEquals(
+                Set.of(PrivateMembers.class.getName()),
+                shippedClassesThatAccess(
+                        access -> matches(BOUNDARIES, access.getOriginOwner().getName())
+                                && matches(PRIVATE_ACCESS, targetOf(access))));
+        assertEquals(
+                Set.of(
+                        PrivateMembers.class.getName(),
+                        DriverInternals.class.getName(),
+                        ClusterInternals.class.getName()),
+                shippedClassesThatAccess(access -> access.getTargetOwner().isEquivalentTo(PrivateMembers.class)));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -78,6 +99,14 @@ class AeronBoundaryTest {
         final List<String> uses = internalUsesOf(new ClassFileImporter().importClass(UsesAeronInternals.class));
 
         assertTrue(uses.stream().anyMatch(found -> found.contains(use)), uses::toString);
+    }
+
+    private static Set<String> shippedClassesThatAccess(final Predicate<JavaAccess<?>> condition) {
+        return ArchitectureTest.CLASSES.stream()
+                .filter(type -> !matches(NOT_SHIPPED, type.getName()))
+                .filter(type -> type.getAccessesFromSelf().stream().anyMatch(condition))
+                .map(JavaClass::getName)
+                .collect(Collectors.toSet());
     }
 
     private static List<String> internalUsesOf(final JavaClass type) {

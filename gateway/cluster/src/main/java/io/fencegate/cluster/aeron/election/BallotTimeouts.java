@@ -4,6 +4,7 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.NodeStateFile;
+import io.fencegate.cluster.aeron.ClusterInternals;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -64,7 +65,7 @@ public final class BallotTimeouts {
 
     /** Lets it count the votes. Called by the launching thread. */
     public void attach(final ConsensusModule module) {
-        members = new AgentFields(module).members();
+        members = ClusterInternals.of(module).members();
     }
 
     /**

@@ -4,6 +4,7 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.client.ClusterEvent;
+import io.fencegate.cluster.aeron.ClusterInternals;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,7 +27,7 @@ public final class ElectionTimeouts {
     private static final long STEP_MAX_MS = 1000;
 
     private final ConsensusModule.Context consensus;
-    private volatile ElectionFields election;
+    private volatile ClusterInternals agent;
     private ElectionState last = ElectionState.CLOSED;
     private long lastProgress;
     private long cycleMs;
@@ -37,20 +38,16 @@ public final class ElectionTimeouts {
         this.consensus = consensus;
     }
 
-    /**
-     * Applies to the module's elections from now on.
-     *
-     * @throws IllegalStateException if this version of Aeron has other fields
-     */
+    /** Applies to the module's elections from now on. */
     public void attach(final ConsensusModule module) {
-        election = new ElectionFields(new AgentFields(module));
+        agent = ClusterInternals.of(module);
     }
 
     /** Called at the end of each duty cycle. It may change the election's state. */
     public void onDutyCycle(final long nowMs) {
         final ElectionState state =
                 ElectionState.get(consensus.electionStateCounter().get());
-        if (election == null || !lacksTimeout(state)) {
+        if (agent == null || !lacksTimeout(state)) {
             last = ElectionState.CLOSED;
             return;
         }
@@ -64,7 +61,7 @@ public final class ElectionTimeouts {
         }
         cycleMs = nowMs;
         if (stalledMs >= timeoutMs(state)) {
-            election.restart(consensus.clusterClock().timeNanos(), new ClusterEvent("no progress in " + state));
+            agent.restartElection(consensus.clusterClock().timeNanos(), new ClusterEvent("no progress in " + state));
             last = ElectionState.CLOSED;
         }
     }
@@ -101,14 +98,15 @@ public final class ElectionTimeouts {
         return switch (state) {
             case LEADER_LOG_REPLICATION, LEADER_READY -> sumOfReportedPositions();
             case FOLLOWER_LOG_REPLICATION ->
-                election.appendPosition() + Math.min(election.appendPosition(), election.leadersCommitPosition());
+                agent.electionAppendPosition()
+                        + Math.min(agent.electionAppendPosition(), agent.electionCommitPosition());
             default -> consensus.commitPositionCounter().get();
         };
     }
 
     private long sumOfReportedPositions() {
         long sum = 0;
-        for (final ClusterMember member : election.members()) {
+        for (final ClusterMember member : agent.members()) {
             sum += member.logPosition();
         }
         return sum;
@@ -116,7 +114,7 @@ public final class ElectionTimeouts {
 
     private long timeoutMs(final ElectionState state) {
         final long leaderTimeoutMs = TimeUnit.NANOSECONDS.toMillis(consensus.leaderHeartbeatTimeoutNs());
-        return state == ElectionState.FOLLOWER_REPLAY && !election.isReplaying()
+        return state == ElectionState.FOLLOWER_REPLAY && !agent.isElectionReplaying()
                 ? leaderTimeoutMs
                 : Math.max(STALL_MIN_MS, LEADER_TIMEOUTS_PER_STALL * leaderTimeoutMs);
     }

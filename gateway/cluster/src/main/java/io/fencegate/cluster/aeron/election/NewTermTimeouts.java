@@ -4,6 +4,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.Cluster;
+import io.fencegate.cluster.aeron.ClusterInternals;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
@@ -83,18 +84,17 @@ public final class NewTermTimeouts {
         stalls = new Stalls(configuredNs, consensus.leaderHeartbeatIntervalNs(), consensus.clusterClock());
     }
 
-    /**
-     * Applies to the module's elections from now on. The first one needs no extension, because it closes all sessions.
-     *
-     * @throws IllegalStateException if this version of Aeron has other fields
-     */
+    /** Applies to the module's elections from now on. The first one needs no extension, because it closes all sessions. */
     public void attach(final ConsensusModule module) {
-        final AgentFields fields = new AgentFields(module);
+        final ClusterInternals internals = ClusterInternals.of(module);
         agent = new Agent(
-                fields.time("timeOfLastLogUpdateNs"),
-                fields.time("timeOfLastAppendPositionUpdateNs"),
-                Arrays.stream(fields.members()).map(AgentFields::lastReportOf).toArray(PostponedTime[]::new),
-                fields.sessions());
+                new PostponedTime(internals.heartbeatTime()),
+                new PostponedTime(internals.catchUpTime()),
+                Arrays.stream(internals.members())
+                        .map(ClusterInternals::reportTime)
+                        .map(PostponedTime::new)
+                        .toArray(PostponedTime[]::new),
+                internals.sessions());
     }
 
     /** Called at the end of each duty cycle, with the duration of a sync if the disk is slow, and otherwise 0. */

@@ -2,11 +2,12 @@ package io.fencegate.cluster.aeron.election;
 
 import io.aeron.FragmentAssembler;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ConsensusModuleControl;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.logbuffer.FragmentHandler;
+import io.fencegate.cluster.aeron.ClusterInternals;
 import io.fencegate.cluster.rules.QuorumTracker;
-import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
@@ -51,7 +52,7 @@ public final class StaleLeaderFilter {
 
     /**
      * Applies from the module's first message on. Call it after setting the context's thread factory, and before the
-     * launch, which then throws {@link IllegalStateException} if this version of Aeron has other fields.
+     * launch.
      */
     public void install() {
         final ThreadFactory threads = consensus.threadFactory();
@@ -69,20 +70,8 @@ public final class StaleLeaderFilter {
     }
 
     private void interpose(final Agent module) {
-        try {
-            final Object adapter = field(module, "consensusAdapter").get(module);
-            final FragmentAssembler assembler =
-                    (FragmentAssembler) field(adapter, "fragmentAssembler").get(adapter);
-            field(assembler, "delegate").set(assembler, before(assembler.delegate()));
-        } catch (final ReflectiveOperationException changed) {
-            throw new IllegalStateException("this version of aeron-cluster is not supported: " + changed, changed);
-        }
-    }
-
-    private static Field field(final Object owner, final String name) throws NoSuchFieldException {
-        final Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
+        final FragmentAssembler assembler = new ClusterInternals((ConsensusModuleControl) module).consensusMessages();
+        ClusterInternals.setHandler(assembler, before(assembler.delegate()));
     }
 
     /** Returns a handler that passes on every message but the announcements of stale leaders. */

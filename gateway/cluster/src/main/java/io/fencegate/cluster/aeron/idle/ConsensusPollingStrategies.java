@@ -14,7 +14,6 @@ import io.fencegate.transport.idle.WakeIdleStrategy;
 import io.fencegate.transport.idle.WorkCountIdleStrategy;
 import io.fencegate.transport.wakeup.Doorbell;
 import io.fencegate.transport.wakeup.LocalDriver;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -26,6 +25,7 @@ abstract class ConsensusPollingStrategies implements NodeIdleStrategies {
     final Doorbell consensusSignal = new Doorbell();
     final ParkSignal archiveSignal = new ParkSignal();
     final LocalDriver driver;
+    final DriverWait driverWait;
     final UnaryOperator<IdleStrategy> decorator;
     private final ParkSignal serviceEvents = new ParkSignal();
     private volatile boolean isClosing;
@@ -36,6 +36,7 @@ abstract class ConsensusPollingStrategies implements NodeIdleStrategies {
         this.decorator = decorator;
         driver = new LocalDriver(config.storage().aeronDirectory().toString(), sleepMaxMs);
         driver.addWatcher(consensusSignal);
+        driverWait = new DriverWait(driver);
     }
 
     @Override
@@ -95,18 +96,10 @@ abstract class ConsensusPollingStrategies implements NodeIdleStrategies {
                 .aeronDirectoryName(context.aeronDirectoryName())
                 .errorHandler(context.errorHandler())
                 .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
-                .awaitingIdleStrategy(new DriverWait(driver))
+                .awaitingIdleStrategy(driverWait)
                 .epochClock(context.epochClock())
                 .clientName(context.serviceName()));
         return context.aeron(aeron).ownsAeronClient(true);
-    }
-
-    /** Aeron asks for a component's strategy once it has created the client, and before the component's thread starts. */
-    final Supplier<IdleStrategy> withDriverWait(final Supplier<Aeron> client, final Supplier<IdleStrategy> strategy) {
-        return () -> {
-            new DriverWait(driver).installIn(client.get());
-            return strategy.get();
-        };
     }
 
     final IdleStrategy standBy(final ParkSignal signal, final long sleepMaxMs) {

@@ -39,9 +39,10 @@ abstract class SharedThreadStrategies extends ConsensusPollingStrategies {
     public Archive.Context archive(final Archive.Context context) {
         // Another member's request wakes only the consensus thread.
         final long archiveSleepMaxMs = hasPeers ? WakeIdleStrategy.SLEEP_MAX_MS : STANDBY_MS;
-        return context.threadingMode(ArchiveThreadingMode.DEDICATED)
-                .idleStrategySupplier(
-                        withDriverWait(context::aeron, () -> archiveIdleStrategy(archiveSignal, archiveSleepMaxMs)))
+        return driverWait
+                .installIn(context)
+                .threadingMode(ArchiveThreadingMode.DEDICATED)
+                .idleStrategySupplier(() -> archiveIdleStrategy(archiveSignal, archiveSleepMaxMs))
                 .replayerIdleStrategySupplier(() -> archiveIdleStrategy(replayerSignal, STANDBY_MS))
                 .recorderIdleStrategySupplier(recorder::newIdleStrategy)
                 .recorderThreadFactory(recorder.agent.threadFactory(context.threadFactory()));

@@ -51,7 +51,7 @@ final class UnsyncedNodeIdleStrategies extends SharedThreadStrategies {
                 idle.sleepAtMost(1).idle(workCount);
             }
         });
-        return context.idleStrategySupplier(withDriverWait(context::aeron, () -> decorator.apply(strategy)));
+        return driverWait.installIn(context).idleStrategySupplier(() -> decorator.apply(strategy));
     }
 
     /** In a pause the service also runs without new entries, for its background work. */

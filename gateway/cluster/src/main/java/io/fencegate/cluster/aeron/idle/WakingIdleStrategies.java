@@ -100,7 +100,7 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
             }
             withTimeouts(idle).idle(workCount);
         });
-        return context.idleStrategySupplier(withDriverWait(context::aeron, () -> decorator.apply(strategy)));
+        return driverWait.installIn(context).idleStrategySupplier(() -> decorator.apply(strategy));
     }
 
     @Override
@@ -124,8 +124,10 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
             wakeOthers();
             errors.onError(error);
         });
-        return context.archiveContext(archiveClientOfConsensus())
-                .idleStrategySupplier(withDriverWait(context::aeron, () -> decorator.apply(strategy)));
+        return driverWait
+                .installIn(context)
+                .archiveContext(archiveClientOfConsensus())
+                .idleStrategySupplier(() -> decorator.apply(strategy));
     }
 
     private boolean isCanvassing(final ConsensusModule.Context context) {

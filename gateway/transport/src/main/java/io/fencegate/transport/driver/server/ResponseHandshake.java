@@ -11,8 +11,8 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.StreamCounter;
 import io.aeron.protocol.SetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
+import io.fencegate.transport.driver.DriverInternals;
 import io.fencegate.transport.wakeup.LocalDriver;
-import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,9 +34,6 @@ import org.agrona.concurrent.status.CountersReader;
  */
 final class ResponseHandshake {
     private static final int CLIENTS_MAX = 1024;
-
-    /** Null if this version of Aeron has no such field, so that the second message waits for its timer. */
-    private static final Field SETUP_TIME = findSetupTime();
 
     /** The latest clients that have asked for a response channel, by stream and session. */
     private final Map<Long, Client> clients = new LinkedHashMap<>();
@@ -85,23 +82,7 @@ final class ResponseHandshake {
 
     /** A new publication starts its setup timer before it has an address to send to. */
     private static void expireSetupTimer(final NetworkPublication responses) {
-        try {
-            final long startedNs = SETUP_TIME.getLong(responses);
-            SETUP_TIME.setLong(responses, startedNs - Configuration.PUBLICATION_SETUP_TIMEOUT_NS - 1);
-        } catch (final IllegalAccessException impossible) {
-            throw new IllegalStateException("cannot set a field that was made accessible", impossible);
-        }
-    }
-
-    private static Field findSetupTime() {
-        for (Class<?> type = NetworkPublication.class; type != null; type = type.getSuperclass()) {
-            for (final Field field : type.getDeclaredFields()) {
-                if (field.getName().equals("timeOfLastSetupNs") && field.trySetAccessible()) {
-                    return field;
-                }
-            }
-        }
-        return null;
+        DriverInternals.backdateSetup(responses, Configuration.PUBLICATION_SETUP_TIMEOUT_NS + 1);
     }
 
     /** The socket from which responses are sent. */
@@ -139,7 +120,7 @@ final class ResponseHandshake {
                 final InetSocketAddress source,
                 final DriverConductorProxy conductor) {
             super.onStatusMessage(message, buffer, length, source, conductor);
-            if ((message.flags() & StatusMessageFlyweight.SEND_SETUP_FLAG) != 0 && SETUP_TIME != null) {
+            if ((message.flags() & StatusMessageFlyweight.SEND_SETUP_FLAG) != 0) {
                 final NetworkPublication responses =
                         unconnected.remove(Hashing.compoundKey(message.streamId(), message.sessionId()));
                 if (responses != null) {

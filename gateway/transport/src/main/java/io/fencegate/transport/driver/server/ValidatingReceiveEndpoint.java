@@ -13,6 +13,7 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.fencegate.transport.driver.DataReader;
+import io.fencegate.transport.driver.DriverInternals;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -61,6 +62,7 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
      * effect if Aeron's system property names another endpoint supplier.
      */
     public static MediaDriver.Context install(final MediaDriver.Context context) {
+        DriverInternals.check();
         return System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null
                 ? context.receiveChannelEndpointSupplier(SUPPLIER)
                 : context;

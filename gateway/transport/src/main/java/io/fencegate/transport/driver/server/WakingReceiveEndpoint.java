@@ -6,6 +6,7 @@ import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.fencegate.transport.driver.DriverInternals;
 import io.fencegate.transport.driver.UdpOffload;
 import io.fencegate.transport.wakeup.LocalDriver;
 import java.net.InetSocketAddress;
@@ -57,6 +58,7 @@ public final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
      * @param requestStreamId the stream whose datagrams wake the gateway
      */
     public static void install(final MediaDriver.Context context, final LocalDriver driver, final int requestStreamId) {
+        DriverInternals.check();
         final ResponseHandshake handshake = ResponseHandshake.install(context, driver);
         context.receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) ->
                 new WakingReceiveEndpoint(channel, dispatcher, status, concluded, driver, handshake, requestStreamId));
