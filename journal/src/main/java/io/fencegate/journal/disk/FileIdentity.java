@@ -1,14 +1,11 @@
 package io.fencegate.journal.disk;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import jnr.ffi.LibraryLoader;
-import jnr.ffi.Platform;
-import net.openhft.posix.PosixAPI;
-import org.agrona.BufferUtil;
 
 /**
  * Identifies a file by its inode number and inode version, which no copy shares. The number alone is not enough: a copy
@@ -22,16 +19,7 @@ public final class FileIdentity {
     /** {@code FS_IOC_GETVERSION} on 64-bit platforms. */
     private static final long GET_VERSION = 0x8008_7601L;
 
-    static final CLibrary LIBRARY = LibraryLoader.create(CLibrary.class)
-            .load(Platform.getNativePlatform().getStandardCLibraryName());
-
     private FileIdentity() {}
-
-    /** The binding to the C library. */
-    public interface CLibrary {
-        /** Calls {@code ioctl(2)} with the address of its argument. Returns 0 on success. */
-        int ioctl(int descriptor, long request, long address);
-    }
 
     /**
      * Returns a file's identity as {@code INODE.VERSION}; the version is 0 if the file system has none. This opens and
@@ -43,17 +31,15 @@ public final class FileIdentity {
     }
 
     private static int versionOf(final Path file) throws IOException {
-        final PosixAPI posix = PosixAPI.posix();
-        final int descriptor = posix.open(file.toString(), READ_ONLY, 0);
+        final int descriptor = Libc.open(file, READ_ONLY);
         if (descriptor < 0) {
             throw new IOException("file cannot be opened: file=" + file);
         }
-        try {
-            final ByteBuffer version = BufferUtil.allocateDirectAligned(Long.BYTES, Long.BYTES);
-            final int result = LIBRARY.ioctl(descriptor, GET_VERSION, BufferUtil.address(version));
-            return result == 0 ? version.order(ByteOrder.nativeOrder()).getInt(0) : 0;
+        try (Arena arena = Arena.ofConfined()) {
+            final MemorySegment version = arena.allocate(ValueLayout.JAVA_LONG);
+            return Libc.ioctl(descriptor, GET_VERSION, version) == 0 ? version.get(ValueLayout.JAVA_INT, 0) : 0;
         } finally {
-            posix.close(descriptor);
+            Libc.close(descriptor);
         }
     }
 }

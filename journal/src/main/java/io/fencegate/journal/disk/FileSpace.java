@@ -1,14 +1,14 @@
 package io.fencegate.journal.disk;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import net.openhft.posix.PosixAPI;
-import org.agrona.BufferUtil;
 
 /**
  * Preallocates files, because a store to a mapped page that has no disk space kills the process.
@@ -53,20 +53,18 @@ public final class FileSpace {
      * each write to an allocated block. Other file systems ignore or refuse the request, which is not an error.
      */
     public static void disableCopyOnWrite(final Path file) {
-        final PosixAPI posix = PosixAPI.posix();
-        final int descriptor = posix.open(file.toString(), READ_WRITE, 0);
+        final int descriptor = Libc.open(file, READ_WRITE);
         if (descriptor < 0) {
             return;
         }
-        final ByteBuffer flags = ByteBuffer.allocateDirect(Long.BYTES).order(ByteOrder.nativeOrder());
-        try {
-            if (FileIdentity.LIBRARY.ioctl(descriptor, FS_IOC_GETFLAGS, BufferUtil.address(flags)) == 0) {
-                flags.putInt(0, flags.getInt(0) | FS_NOCOW_FL);
-                FileIdentity.LIBRARY.ioctl(descriptor, FS_IOC_SETFLAGS, BufferUtil.address(flags));
+        try (Arena arena = Arena.ofConfined()) {
+            final MemorySegment flags = arena.allocate(ValueLayout.JAVA_LONG);
+            if (Libc.ioctl(descriptor, FS_IOC_GETFLAGS, flags) == 0) {
+                flags.set(ValueLayout.JAVA_INT, 0, flags.get(ValueLayout.JAVA_INT, 0) | FS_NOCOW_FL);
+                Libc.ioctl(descriptor, FS_IOC_SETFLAGS, flags);
             }
         } finally {
-            BufferUtil.free(flags);
-            posix.close(descriptor);
+            Libc.close(descriptor);
         }
     }
 
@@ -86,41 +84,35 @@ public final class FileSpace {
 
     /** Frees the space of a range, which then reads as zeros. Returns false if the platform cannot do that. */
     public static boolean tryPunchHole(final Path file, final long offset, final long length) {
-        try {
-            final PosixAPI posix = PosixAPI.posix();
-            final int descriptor = posix.open(file.toString(), READ_WRITE, 0);
-            if (descriptor < 0) {
-                return false;
-            }
-            try {
-                return posix.fallocate(descriptor, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, offset, length) == 0;
-            } finally {
-                posix.close(descriptor);
-            }
-        } catch (final RuntimeException | LinkageError unsupported) {
-            return false;
-        }
-    }
-
-    private static boolean reserve(final Path file, final long length) {
-        final PosixAPI posix = PosixAPI.posix();
-        final int descriptor = posix.open(file.toString(), READ_WRITE, 0);
+        final int descriptor = Libc.open(file, READ_WRITE);
         if (descriptor < 0) {
             return false;
         }
         try {
-            return reserve(posix, descriptor, length);
+            return Libc.fallocate(descriptor, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, offset, length) == 0;
         } finally {
-            posix.close(descriptor);
+            Libc.close(descriptor);
         }
     }
 
-    private static boolean reserve(final PosixAPI posix, final int descriptor, final long length) {
+    private static boolean reserve(final Path file, final long length) {
+        final int descriptor = Libc.open(file, READ_WRITE);
+        if (descriptor < 0) {
+            return false;
+        }
+        try {
+            return reserve(descriptor, length);
+        } finally {
+            Libc.close(descriptor);
+        }
+    }
+
+    private static boolean reserve(final int descriptor, final long length) {
         long stepLength = Background.STEP_LENGTH;
         long reserved = 0;
         while (reserved < length) {
             final long startNs = System.nanoTime();
-            if (posix.fallocate(descriptor, 0, reserved, Math.min(stepLength, length - reserved)) != 0) {
+            if (Libc.posixFallocate(descriptor, reserved, Math.min(stepLength, length - reserved)) != 0) {
                 return false;
             }
             reserved += stepLength;

@@ -1,13 +1,13 @@
 package io.fencegate.journal.segment;
 
 import io.fencegate.journal.disk.Background;
+import io.fencegate.journal.disk.Libc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import net.openhft.posix.PosixAPI;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -32,8 +32,11 @@ final class SegmentPages {
     private static final int MADV_POPULATE_READ = 22;
     private static final int MADV_POPULATE_WRITE = 23;
 
-    /** The error that populating returns instead of raising SIGBUS. A kernel that cannot populate returns EINVAL. */
+    /** The error that populating returns instead of raising SIGBUS. */
     private static final int EFAULT = 14;
+
+    /** The error of a kernel that cannot populate. */
+    private static final int EINVAL = 22;
 
     private final MappedByteBuffer mapping;
     private final UnsafeBuffer buffer;
@@ -41,6 +44,7 @@ final class SegmentPages {
     private boolean isSynced;
     private volatile int prepared;
     private boolean isRefused;
+    private boolean canPopulate = true;
 
     SegmentPages(final Path file, final int length) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -69,8 +73,7 @@ final class SegmentPages {
         }
         final int offset = Math.max(prepared, end & -STEP_LENGTH);
         final int step = Math.min(STEP_LENGTH, length - offset);
-        isRefused = advise(offset, step, MADV_POPULATE_WRITE) != 0
-                && PosixAPI.posix().lastError() == EFAULT;
+        isRefused = lacksSpace(offset, step);
         if (isRefused) {
             return false;
         }
@@ -113,14 +116,24 @@ final class SegmentPages {
         BufferUtil.free(mapping);
     }
 
+    /** Populates a range, and returns whether the file system had no space for it. */
+    private boolean lacksSpace(final int offset, final int rangeLength) {
+        if (!canPopulate || advise(offset, rangeLength, MADV_POPULATE_WRITE) == 0) {
+            return false;
+        }
+        final int error = Libc.madviseError(buffer.addressOffset() + offset, rangeLength, MADV_POPULATE_WRITE);
+        canPopulate = error != EINVAL;
+        return error == EFAULT;
+    }
+
     /** Dropping the pages first takes one TLB flush. Write-back of mapped pages interrupts the event loop for each page. */
     private void writeBack(final int offset, final int rangeLength) {
         advise(offset, rangeLength, MADV_DONTNEED);
-        PosixAPI.posix().msync(buffer.addressOffset() + offset, rangeLength, MS_SYNC);
+        Libc.msync(buffer.addressOffset() + offset, rangeLength, MS_SYNC);
     }
 
     private int advise(final int offset, final int rangeLength, final int advice) {
-        return PosixAPI.posix().madvise(buffer.addressOffset() + offset, rangeLength, advice);
+        return Libc.madvise(buffer.addressOffset() + offset, rangeLength, advice);
     }
 
     private int aheadLength() {

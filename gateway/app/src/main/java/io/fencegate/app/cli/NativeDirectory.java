@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public final class NativeDirectory {
     /** The system property that names jffi's directory. */
-    public static final String JFFI_PROPERTY = "jffi.extract.dir";
+    private static final String JFFI_PROPERTY = "jffi.extract.dir";
 
     /** The advice to print if no directory is usable. */
     public static final String REMEDY = "set FENCEGATE_CACHE to a writable directory that is not mounted noexec";

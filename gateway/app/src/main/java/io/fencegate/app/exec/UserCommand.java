@@ -183,7 +183,7 @@ public final class UserCommand {
         } catch (final ReflectiveOperationException | InaccessibleObjectException unsupported) {
             throw new IOException(
                     "an argument or environment variable is not valid UTF-8, and this JVM cannot pass it on unchanged;"
-                            + " use JDK 17 to 25 with " + JVM_FLAG,
+                            + " use JDK 25 with " + JVM_FLAG,
                     unsupported);
         }
     }

@@ -1,17 +1,18 @@
 package io.fencegate.app.lock;
 
-import com.kenai.jffi.ArrayFlags;
-import com.kenai.jffi.Function;
-import com.kenai.jffi.HeapInvocationBuffer;
-import com.kenai.jffi.Invoker;
-import com.kenai.jffi.Library;
-import com.kenai.jffi.Type;
-import java.lang.ref.Reference;
-import java.util.Arrays;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.SymbolLookup;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
 
 /**
- * The Linux process calls that the JDK lacks. They do nothing where native code cannot be loaded. Bound with jffi
- * directly, because JNR's code generation would delay every {@code lock}.
+ * The process calls of 64-bit Linux that the JDK lacks. They do nothing on other systems.
  *
  * <p>Any thread.
  */
@@ -26,75 +27,68 @@ final class ProcessCalls {
     private static final int WNOWAIT = 1 << 24;
     private static final int SIGINFO_INTS = 32;
     private static final int SIGINFO_PID_INDEX = 4;
-    private static final boolean IS_AVAILABLE = isAvailable();
+    private static final boolean IS_AVAILABLE =
+            System.getProperty("os.name").equals("Linux") && ValueLayout.ADDRESS.byteSize() == Long.BYTES;
+
+    /**
+     * Calls any of the functions, because linking each signature would delay every {@code lock}. All take their integers
+     * and pointers in 64-bit registers, and ignore the registers that they have no parameter for.
+     */
+    private static final MethodHandle CALL = IS_AVAILABLE ? link() : null;
 
     private ProcessCalls() {}
 
-    /** Loads the native library now, and returns whether the calls work. */
+    /** Links the calls now, and returns whether they work. */
     static boolean load() {
         return IS_AVAILABLE;
     }
 
     /** Sets whether orphaned descendants become children of this process. */
     static void setSubreaper(final boolean isOn) {
-        call("prctl", PR_SET_CHILD_SUBREAPER, isOn ? 1 : 0, 0, 0, 0);
+        call("prctl", PR_SET_CHILD_SUBREAPER, isOn ? 1 : 0, 0, 0);
     }
 
     /** Leaves the process group and the terminal, so that their signals no longer reach this process. */
     static void leaveSession() {
-        call("setsid");
+        call("setsid", 0, 0, 0, 0);
     }
 
     /** Removes a child from the process table if it has exited. */
     static void reap(final long pid) {
-        call("waitpid", pid, 0, WNOHANG);
+        call("waitpid", pid, 0, WNOHANG, 0);
     }
 
     /** Returns the id of a child that has exited, without reaping it; 0 if all are running; or {@link #NO_CHILDREN}. */
     static int exitedChild() {
+        try (Arena arena = Arena.ofConfined()) {
+            final MemorySegment info = arena.allocate(JAVA_INT, SIGINFO_INTS);
+            final int result = call("waitid", P_ALL, 0, info.address(), WEXITED | WNOHANG | WNOWAIT);
+            return result == 0 ? info.getAtIndex(JAVA_INT, SIGINFO_PID_INDEX) : NO_CHILDREN;
+        }
+    }
+
+    /** Returns the function's result, which is -1 for a failure. */
+    private static int call(
+            final String name, final long first, final long second, final long third, final long fourth) {
         if (!IS_AVAILABLE) {
-            return NO_CHILDREN;
+            return -1;
         }
-        final Function waitid = function("waitid", Type.SINT, Type.SINT, Type.POINTER, Type.SINT);
-        final int[] info = new int[SIGINFO_INTS];
-        final HeapInvocationBuffer arguments = new HeapInvocationBuffer(waitid);
-        arguments.putInt(P_ALL);
-        arguments.putInt(0);
-        arguments.putArray(info, 0, info.length, ArrayFlags.IN | ArrayFlags.OUT);
-        arguments.putInt(WEXITED | WNOHANG | WNOWAIT);
-        return invoke(waitid, arguments) == 0 ? info[SIGINFO_PID_INDEX] : NO_CHILDREN;
-    }
-
-    private static void call(final String name, final long... values) {
-        if (!IS_AVAILABLE) {
-            return;
-        }
-        final Type[] types = new Type[values.length];
-        Arrays.fill(types, Type.SINT64);
-        final Function function = function(name, types);
-        final HeapInvocationBuffer arguments = new HeapInvocationBuffer(function);
-        for (final long value : values) {
-            arguments.putLong(value);
-        }
-        invoke(function, arguments);
-    }
-
-    private static int invoke(final Function function, final HeapInvocationBuffer arguments) {
-        final int result = Invoker.getInstance().invokeInt(function, arguments);
-        // The call has only the address of the function's context, which a finalizer frees.
-        Reference.reachabilityFence(function);
-        return result;
-    }
-
-    private static Function function(final String name, final Type... parameters) {
-        return new Function(Library.getDefault().getSymbolAddress(name), Type.SINT, parameters);
-    }
-
-    private static boolean isAvailable() {
+        final SymbolLookup libc = Linker.nativeLinker().defaultLookup();
         try {
-            return Library.getDefault().getSymbolAddress("prctl") != 0 && Type.POINTER.size() == Long.BYTES;
-        } catch (final LinkageError unloadable) {
-            return false;
+            return (int) CALL.invokeExact(libc.findOrThrow(name), first, second, third, fourth);
+        } catch (final Error error) {
+            throw error;
+        } catch (final Throwable impossible) {
+            throw new IllegalStateException("cannot call the C library: function=" + name, impossible);
         }
+    }
+
+    /** The signature is variadic because that of {@code prctl} is. */
+    @SuppressWarnings("restricted")
+    private static MethodHandle link() {
+        return Linker.nativeLinker()
+                .downcallHandle(
+                        FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
+                        Linker.Option.firstVariadicArg(1));
     }
 }

@@ -1,7 +1,6 @@
 package io.fencegate.app.lock;
 
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.NativeDirectory;
 import io.fencegate.app.exec.UserCommand;
 import io.fencegate.app.lifecycle.Signals;
 import io.fencegate.app.lock.SupervisorState.Slot;
@@ -46,17 +45,11 @@ final class Supervisor {
                 "-Xmx64m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:CompileThresholdScaling=3",
                 "-XX:-UsePerfData",
                 "-Xlog:disable",
+                "--enable-native-access=ALL-UNNAMED",
                 UserCommand.JVM_FLAG));
-        if (Runtime.version().feature() >= 24) {
-            line.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
-        }
-        for (final String property : List.of("java.io.tmpdir", NativeDirectory.JFFI_PROPERTY)) {
-            if (System.getProperty(property) != null) {
-                line.add("-D" + property + "=" + System.getProperty(property));
-            }
-        }
         line.addAll(List.of("-cp", System.getProperty("java.class.path"), Supervisor.class.getName()));
         line.addAll(List.of(
                 state.file().toString(),

@@ -7,7 +7,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
-import net.openhft.affinity.Affinity;
 
 /**
  * Assigns the cores that a setting lists to a server's threads, in order.
@@ -32,7 +31,7 @@ public final class PinnedThreads {
         this.names = names;
         this.cores = cores;
         this.spinning = spinning;
-        unpinnedAffinity = cores.isEmpty() ? new BitSet() : Affinity.getAffinity();
+        unpinnedAffinity = cores.isEmpty() ? new BitSet() : CpuAffinity.get();
     }
 
     /**
@@ -128,6 +127,9 @@ public final class PinnedThreads {
 
     private void pin(final String name) {
         final int index = names.indexOf(name);
-        Affinity.setAffinity(index >= 0 && index < cores.size() ? mask(cores.get(index)) : unpinnedAffinity);
+        final BitSet mask = index >= 0 && index < cores.size() ? mask(cores.get(index)) : unpinnedAffinity;
+        if (!CpuAffinity.trySet(CpuAffinity.CURRENT_THREAD, mask)) {
+            throw new IllegalStateException("the kernel refuses a thread's cores: thread=" + name + " cores=" + mask);
+        }
     }
 }

@@ -12,18 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import jnr.ffi.LibraryLoader;
-import jnr.ffi.Platform;
 
 /** The threads of this process as the kernel sees them, the JVM's own included, and their CPU affinity. Linux only. */
 public final class ProcessThreads {
     private static final Path TASKS = Path.of("/proc/self/task");
-
-    /** The C library's function. It is public so that JNR can bind it. */
-    public interface Libc {
-        /** See {@code man 2 sched_setaffinity}. */
-        int sched_setaffinity(int threadId, long maskLength, long[] mask);
-    }
 
     /**
      * One thread.
@@ -34,8 +26,6 @@ public final class ProcessThreads {
      */
     public record Task(int id, String name, Set<Integer> cpus) {}
 
-    private final Libc libc =
-            LibraryLoader.create(Libc.class).load(Platform.getNativePlatform().getStandardCLibraryName());
     private final LinuxHost host = new LinuxHost();
 
     /** Lists the threads, skipping any that exit meanwhile. */
@@ -57,8 +47,7 @@ public final class ProcessThreads {
     public boolean tryMove(final int threadId, final Set<Integer> cpus) {
         final BitSet mask = new BitSet();
         cpus.forEach(mask::set);
-        final long[] words = mask.toLongArray();
-        return libc.sched_setaffinity(threadId, (long) words.length * Long.BYTES, words) == 0;
+        return CpuAffinity.trySet(threadId, mask);
     }
 
     private Optional<Task> read(final Path task) {

@@ -4,7 +4,6 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
-import net.openhft.affinity.Affinity;
 
 /**
  * The cores that this process can use. Isolated cores run only pinned threads, so the JVM does not count them. A
@@ -35,7 +34,7 @@ public record Processors(int shared, IntPredicate isShared, IntPredicate isPinna
     }
 
     private static boolean isShared(final int core) {
-        final BitSet mask = Affinity.getAffinity();
+        final BitSet mask = CpuAffinity.get();
         // The mask is empty on systems without thread affinity.
         return mask.isEmpty() || mask.get(core);
     }
@@ -43,14 +42,7 @@ public record Processors(int shared, IntPredicate isShared, IntPredicate isPinna
     /** Tries the core on a temporary thread, because only the kernel knows the result. */
     private static boolean canPin(final int core) {
         return CompletableFuture.supplyAsync(
-                        () -> {
-                            try {
-                                Affinity.setAffinity(PinnedThreads.mask(core));
-                                return true;
-                            } catch (final IllegalStateException refused) {
-                                return false;
-                            }
-                        },
+                        () -> CpuAffinity.trySet(CpuAffinity.CURRENT_THREAD, PinnedThreads.mask(core)),
                         task -> new Thread(task, "try-core").start())
                 .join();
     }
