@@ -20,8 +20,9 @@ def outage_is_not_contention(run: Run) -> None:
 @heavy_scenario
 def grant_delay_is_not_contention(run: Run) -> None:
     servers = run.servers = run.once(lambda: run.servers.start_other(run.stack, "sequencer.grant.delay=1h"))
-    (relay, client), name = run.relayed_client(), run.name
+    relay, client, name = run.relay(), run.client(""), run.name
     relay.delays[b"FG.MULTIPLEX"] = 1  # The first wait then ends later at the sequencer than in the package.
+    client.call("create", url=servers.url(relay.port))
     equal(client.error("lock", name, timeout=2), "Unreachable")
     relay.delays.clear()
     patient = client.start("permit", f"{name}/patient", permits=1)
@@ -41,7 +42,7 @@ def grant_delay_is_not_contention(run: Run) -> None:
 def proxy_of_an_earlier_release_is_refused(run: Run) -> None:
     relay = run.relay()
     relay.is_of_earlier_release = True
-    refused = run.client(run.servers.url(relay.port)).error("lock", run.name, timeout=0)
+    refused = run.client("").error("connect", url=run.servers.url(relay.port))
     equal(refused, "Fencegate" if run.kind == "node" else "FencegateError")
     run.client(run.servers.url(relay.port, run.servers.port)).call("lock", run.name)
 
