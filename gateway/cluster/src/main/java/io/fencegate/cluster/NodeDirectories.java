@@ -60,6 +60,8 @@ final class NodeDirectories implements AutoCloseable {
     private static final Pattern DRIVER_FILE = Pattern.compile(
             "publications|images|loss-report\\.dat|fencegate-gateway-errors\\.dat|[-\\w]+\\.(sock|wake)");
 
+    private static final int MODE_OTHERS = 07;
+
     private final Path directory;
     private final FileChannel lockFile;
     private Membership membership;
@@ -83,6 +85,7 @@ final class NodeDirectories implements AutoCloseable {
         FileChannel lockFile = null;
         try {
             Files.createDirectories(directory);
+            closeToOtherUsers(directory);
             lockFile = openLockFile(directory);
             lock(lockFile, directory);
             checkAeronDirectory(config.storage().aeronDirectory());
@@ -98,6 +101,14 @@ final class NodeDirectories implements AutoCloseable {
         } catch (final RuntimeException e) {
             CloseHelper.quietClose(lockFile);
             throw e;
+        }
+    }
+
+    /** The log has records and tickets, and the data directory above it may be one that everybody can read. */
+    private static void closeToOtherUsers(final Path directory) throws IOException {
+        final int mode = (int) Files.getAttribute(directory, "unix:mode");
+        if ((mode & MODE_OTHERS) != 0) {
+            Files.setAttribute(directory, "unix:mode", mode & ~MODE_OTHERS);
         }
     }
 

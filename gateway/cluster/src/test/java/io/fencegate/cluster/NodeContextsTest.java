@@ -15,7 +15,10 @@ import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.cluster.config.ThreadingConfig;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -55,6 +58,17 @@ class NodeContextsTest {
 
             assertTrue(Integer.parseInt(log.get(CommonContext.SOCKET_SNDBUF_PARAM_NAME, "0")) > 2 * 208 * 1024);
         }
+    }
+
+    @Test
+    void otherUsersCannotReadTheLog() throws IOException {
+        final NodeConfig config = firstOfThree();
+        final Path node = Files.createDirectories(config.storage().directory());
+        Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        NodeDirectories.open(config).close();
+
+        assertEquals("rwxr-x---", PosixFilePermissions.toString(Files.getPosixFilePermissions(node)));
     }
 
     private NodeConfig firstOfThree() {
