@@ -94,24 +94,24 @@
         <!-- slf4j and logback: the libraries log through slf4j; logback keeps them quiet by default. -->
         <slf4j.version>2.0.20</slf4j.version>
         <logback.version>1.6.10</logback.version>
-        <!-- Micrometer: the oldest supported line, which Spring Boot 3.5 brings. -->
-        <micrometer.version>1.15.12</micrometer.version>
+        <!-- Micrometer: the client's meters. -->
+        <micrometer.version>1.18.0</micrometer.version>
         <!-- ShedLock: the lock interface of scheduled jobs. -->
         <shedlock.version>7.12.0</shedlock.version>
-        <!-- Spring: the starter is compiled against the older line, and tested on both. -->
-        <spring-boot.version>3.5.16</spring-boot.version>
-        <spring-boot-4.version>4.2.0</spring-boot-4.version>
-        <spring-jdbc.version>6.2.19</spring-jdbc.version>
-        <spring-integration.version>6.5.10</spring-integration.version>
+        <!-- Spring: the starter, with the Spring and Spring Integration of that Boot. -->
+        <spring-boot.version>4.2.0</spring-boot.version>
+        <spring.version>7.1.0</spring.version>
+        <spring-integration.version>7.2.0</spring-integration.version>
         <!-- Jackson's annotations: only to compile the starter against Boot's Health class. -->
         <jackson-annotations.version>2.23</jackson-annotations.version>
         <!-- Hibernate: the JPA provider in the starter's tests. -->
-        <hibernate.version>6.6.59.Final</hibernate.version>
+        <hibernate.version>7.4.17.Final</hibernate.version>
         <!-- MariaDB's JDBC driver: in tests only. -->
         <mariadb.version>4.0.0</mariadb.version>
-        <!-- JUnit: tests. The test kit brings the older line, so that an application's tests stay on it; it works with both. -->
+        <!-- JUnit: tests, and the test kit's extension. -->
         <junit.version>6.1.3</junit.version>
-        <junit-5.version>5.14.5</junit-5.version>
+        <!-- JSpecify: Spring and Micrometer need a newer one than JUnit brings. -->
+        <jspecify.version>1.0.1</jspecify.version>
         <!-- Jazzer: looks for bytes that a decoder does not bear, guided by what they reach. -->
         <jazzer.version>0.30.0</jazzer.version>
         <!-- ArchUnit: packages, purity and cycles as a test. -->
@@ -398,6 +398,11 @@
                 <version>${junit.version}</version>
                 <type>pom</type>
                 <scope>import</scope>
+            </dependency>
+            <dependency>
+                <groupId>org.jspecify</groupId>
+                <artifactId>jspecify</artifactId>
+                <version>${jspecify.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.code-intelligence</groupId>

@@ -11,12 +11,11 @@
 
     <artifactId>fencegate-testkit</artifactId>
     <name>Fencegate :: testkit</name>
-    <description>An embedded Fencegate for tests, and its JUnit 5 extension</description>
+    <description>An embedded Fencegate for tests, and its JUnit extension</description>
 
     <properties>
         <!-- These tests run with only the flag that users are told to set. -->
         <jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</jvm.flags>
-        <junit.version>${junit-5.version}</junit.version>
     </properties>
 
     <dependencies>

@@ -8,7 +8,6 @@
 
     <properties>
         <fencegate.version>0.5.0</fencegate.version>
-        <!-- For Boot 3.5, run with -Dspring-boot.version=3.5.16. -->
         <spring-boot.version>4.2.0</spring-boot.version>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <maven.compiler.release>25</maven.compiler.release>

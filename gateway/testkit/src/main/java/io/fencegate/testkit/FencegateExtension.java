@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * A JUnit 5 extension that supplies {@link EmbeddedFencegate} and {@link FencegateConnection} parameters.
+ * A JUnit extension that supplies {@link EmbeddedFencegate} and {@link FencegateConnection} parameters.
  *
  * <p>A test class and its nested classes share one instance, which starts at first use. Each connection parameter is a
  * new holder. It is closed after the test, or after the class if a constructor or {@code @BeforeAll} method took it.
@@ -27,17 +27,15 @@ public final class FencegateExtension implements ParameterResolver {
 
     @Override
     public Object resolveParameter(final ParameterContext parameter, final ExtensionContext context) {
-        final EmbeddedFencegate fencegate = (EmbeddedFencegate) outermostClass(context)
+        final EmbeddedFencegate fencegate = outermostClass(context)
                 .getStore(NAMESPACE)
-                .getOrComputeIfAbsent(
-                        EmbeddedFencegate.class, key -> new Resource(EmbeddedFencegate.start()), Resource.class)
-                .value();
+                .computeIfAbsent(EmbeddedFencegate.class, _ -> EmbeddedFencegate.start(), EmbeddedFencegate.class);
         if (parameter.getParameter().getType() == EmbeddedFencegate.class) {
             return fencegate;
         }
         final FencegateConnection connection = FencegateConnection.connect(fencegate.url());
         // A failed write under a lock that the test left open must not fail its clean-up.
-        context.getStore(NAMESPACE).put(connection, new Resource(() -> CloseHelper.quietClose(connection)));
+        context.getStore(NAMESPACE).put(connection, (AutoCloseable) () -> CloseHelper.quietClose(connection));
         return connection;
     }
 
@@ -46,14 +44,5 @@ public final class FencegateExtension implements ParameterResolver {
                 .filter(parent -> parent.getTestClass().isPresent())
                 .map(FencegateExtension::outermostClass)
                 .orElse(context);
-    }
-
-    /** Closed with its store. JUnit before 5.13 knows only the deprecated interface. */
-    @SuppressWarnings("deprecation")
-    private record Resource(AutoCloseable value) implements AutoCloseable, ExtensionContext.Store.CloseableResource {
-        @Override
-        public void close() {
-            CloseHelper.close(value);
-        }
     }
 }

@@ -1,2 +1,2 @@
-/** Public API: an embedded Fencegate for tests, and its JUnit 5 extension. */
+/** Public API: an embedded Fencegate for tests, and its JUnit extension. */
 package io.fencegate.testkit;

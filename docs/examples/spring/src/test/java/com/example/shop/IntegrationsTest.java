@@ -3,7 +3,6 @@ package com.example.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.spring.FencegateLockRegistry;
@@ -25,9 +24,9 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.core.ResolvableType;
 import org.springframework.integration.leader.DefaultCandidate;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
+import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
-import org.springframework.util.ClassUtils;
 
 /** The starter with the real actuator, ShedLock and Spring Integration. */
 @SpringBootTest(
@@ -87,16 +86,11 @@ class IntegrationsTest {
         assertThat(context.getBeanProvider(type).getObject()).isInstanceOf(FencegateLockRegistry.class);
     }
 
-    /** By reflection, because this file is also compiled against Spring Integration 6. */
     @Test
-    void aLockIsADistributedLockWhereThatExists(@Autowired FencegateLockRegistry locks) throws Exception {
-        String name = "org.springframework.integration.support.locks.DistributedLock";
-        assumeTrue(ClassUtils.isPresent(name, null));
-        var lock = locks.obtain("timed");
-        Class.forName(name).getMethod("lock", Duration.class).invoke(lock, Duration.ofHours(1));
-        RenewableLockRegistry.class
-                .getMethod("renewLock", Object.class, Duration.class)
-                .invoke(locks, "timed", Duration.ofHours(1));
+    void aLockIsADistributedLock(@Autowired RenewableLockRegistry<DistributedLock> locks) {
+        DistributedLock lock = locks.obtain("timed");
+        lock.lock(Duration.ofHours(1));
+        locks.renewLock("timed", Duration.ofHours(1));
         fencegate.expireLease("timed");
         assertThatThrownBy(lock::unlock).isInstanceOf(ConcurrentModificationException.class);
     }

@@ -10,18 +10,12 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
 /**
  * Gives access to a transaction's callbacks while it encloses a transaction of another manager. Spring suspends them
  * meanwhile, although the connection stays in use, and would give new ones to the inner transaction.
  */
 final class EnclosingTransaction implements TransactionSynchronization {
-    /** Spring has them from version 6.1. */
-    private static final boolean HAS_LISTENERS = ClassUtils.isPresent(
-            "org.springframework.transaction.TransactionExecutionListener",
-            EnclosingTransaction.class.getClassLoader());
-
     private final Key key;
     private final List<TransactionSynchronization> suspended = new ArrayList<>();
 
@@ -37,9 +31,7 @@ final class EnclosingTransaction implements TransactionSynchronization {
 
     /** Tracks the transactions that the manager begins from now on, if it reports them. A second call does nothing. */
     static void track(final DataSource dataSource, final PlatformTransactionManager manager) {
-        if (HAS_LISTENERS) {
-            new Tracker(dataSource).addTo(manager);
-        }
+        new Tracker(dataSource).addTo(manager);
     }
 
     /** Returns the callbacks of the transaction that the data source's connection is in. */

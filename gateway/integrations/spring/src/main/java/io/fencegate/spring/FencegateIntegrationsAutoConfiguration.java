@@ -27,8 +27,7 @@ import org.springframework.integration.support.locks.LockRegistry;
     FencegateIntegrationsAutoConfiguration.Integration.class,
     FencegateIntegrationsAutoConfiguration.ShedLock.class,
     FencegateIntegrationsAutoConfiguration.Meters.class,
-    Boot3Health.class,
-    Boot4Health.class,
+    ConnectionHealth.class,
     UrlMasking.class
 })
 public final class FencegateIntegrationsAutoConfiguration {

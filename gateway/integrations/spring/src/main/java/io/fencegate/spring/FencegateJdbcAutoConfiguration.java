@@ -13,8 +13,6 @@ import org.springframework.transaction.PlatformTransactionManager;
 /** Provides a {@link FencedTransactionTemplate} for the only or primary {@link DataSource} and transaction manager. */
 @AutoConfiguration(
         afterName = {
-            "org.springframework.boot.autoconfigure.jdbc.DataSourceTransactionManagerAutoConfiguration",
-            "org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration",
             "org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration",
             "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration"
         })

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.ExpirableLockRegistry;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
@@ -19,8 +20,8 @@ import org.springframework.integration.util.CheckedCallable;
 import org.springframework.integration.util.CheckedRunnable;
 
 /**
- * Spring Integration's {@link LockRegistry}, for versions 6 and 7. Its locks are reentrant, have the connection's TTL and
- * are renewed in the background. With version 7 they are also its {@code DistributedLock}. Thread-safe.
+ * Spring Integration's {@link LockRegistry}. Its locks are reentrant, have the connection's TTL and
+ * are renewed in the background. Thread-safe.
  *
  * <pre>{@code
  * locks.executeLocked(key, () -> locks.obtain(key).held().write(bytes));
@@ -30,7 +31,8 @@ import org.springframework.integration.util.CheckedRunnable;
  * java.util.ConcurrentModificationException}. A wait that ends while a server is unreachable throws {@link
  * io.fencegate.client.error.NotReachableException}.
  */
-public final class FencegateLockRegistry implements LockRegistry, ExpirableLockRegistry, RenewableLockRegistry {
+public final class FencegateLockRegistry
+        implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock> {
     private final RunningWork work = new RunningWork();
     private final FencegateConnection gate;
     private final String prefix;
@@ -55,7 +57,7 @@ public final class FencegateLockRegistry implements LockRegistry, ExpirableLockR
      * @throws IllegalArgumentException if the key has another type, or the prefix does not allow a valid name
      */
     @Override
-    public FencedLock obtain(final Object key) {
+    public RegistryLock obtain(final Object key) {
         return lockOf(key);
     }
 
@@ -75,11 +77,12 @@ public final class FencegateLockRegistry implements LockRegistry, ExpirableLockR
     }
 
     /**
-     * Version 7's form of {@link #renewLock(Object)}.
+     * The same as {@link #renewLock(Object)}.
      *
      * @param key the lock's key
      * @param ttl not used: the lock is renewed until it is unlocked, with the TTL of its acquire
      */
+    @Override
     public void renewLock(final Object key, final Duration ttl) {
         renewLock(key);
     }
@@ -154,7 +157,7 @@ public final class FencegateLockRegistry implements LockRegistry, ExpirableLockR
                     + key.getClass().getName() + ".");
         }
         final String name = prefix + key;
-        return RegistryLocks.create(
+        return new RegistryLock(
                 gate, gate.lock(ResourceName.isValid(name) ? name : prefix + digest(key.toString())), work);
     }
 

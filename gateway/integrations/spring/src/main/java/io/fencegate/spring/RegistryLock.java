@@ -8,9 +8,10 @@ import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.springframework.integration.support.locks.DistributedLock;
 
-/** A lock with the contract of Spring Integration's registries. Thread-safe. */
-class RegistryLock extends LockAdapter {
+/** A lock of a {@link FencegateLockRegistry}: a {@link FencedLock} with Spring Integration's contract. Thread-safe. */
+public final class RegistryLock extends LockAdapter implements DistributedLock {
     private final FencegateConnection gate;
     private final RunningWork work;
 
@@ -22,7 +23,7 @@ class RegistryLock extends LockAdapter {
 
     @Override
     public FencedLock withMinimumHold(final Duration minimum) {
-        return RegistryLocks.create(gate, super.withMinimumHold(minimum), work);
+        return new RegistryLock(gate, super.withMinimumHold(minimum), work);
     }
 
     @Override
@@ -49,14 +50,14 @@ class RegistryLock extends LockAdapter {
         return track(work.shutdowns(), super.tryLock(time, unit));
     }
 
-    /** Implements {@code DistributedLock}. */
+    @Override
     public void lock(final Duration ttl) {
         final int shutdowns = work.shutdowns();
         withTtl(ttl).lock();
         track(shutdowns, true);
     }
 
-    /** Implements {@code DistributedLock}. */
+    @Override
     public boolean tryLock(final Duration wait, final Duration ttl) throws InterruptedException {
         return track(work.shutdowns(), withTtl(ttl).tryLock(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS));
     }

@@ -35,9 +35,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.actuate.health.HealthIndicator;
-import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationListener;
@@ -48,7 +48,7 @@ import org.springframework.integration.support.locks.DefaultLockRegistry;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
-/** The auto-configuration on Boot 3.5. The project in docs/examples/spring runs whole applications on both lines. */
+/** The auto-configuration. The project in docs/examples/spring runs whole applications. */
 @Tag("system")
 @ExtendWith(FencegateExtension.class)
 class StarterTest {
@@ -118,7 +118,7 @@ class StarterTest {
     @Test
     void theApplicationsOwnBeansWin(final FencegateConnection gate) {
         final LockProvider provider = configuration -> Optional.empty();
-        final LockRegistry registry = new DefaultLockRegistry();
+        final LockRegistry<?> registry = new DefaultLockRegistry();
         try (var context = start("unused", own -> {
             own.registerBean(FencegateConnection.class, () -> gate);
             own.registerBean(LockProvider.class, () -> provider);
