@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Neither appending nor reading makes garbage. */
 @Tag("system")
 @Timeout(600)
-@Tag("jdk")
 class JournalGarbageTest {
     private static final boolean IS_FULL = Boolean.getBoolean("tests.full");
     private static final int OPERATIONS = IS_FULL ? 1_000_000 : 125_000;

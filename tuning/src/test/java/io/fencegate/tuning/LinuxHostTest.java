@@ -3,14 +3,12 @@ package io.fencegate.tuning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** What is read off the machine is read whole. */
 @EnabledOnOs(OS.LINUX)
-@Tag("jdk")
 class LinuxHostTest {
     private final LinuxHost host = new LinuxHost();
 

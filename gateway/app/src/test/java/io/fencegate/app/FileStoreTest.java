@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The commands of the file store never replace a good version by accident. */
 @Tag("system")
 @Timeout(120)
-@Tag("jdk")
 class FileStoreTest {
     @TempDir
     private Path directory;

@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The kernel says on which cores the threads of a running system may be: on those that the configuration names. */
 @Tag("system")
 @Timeout(120)
-@Tag("jdk")
 class PinnedRolesTest {
     private static final String ALLOWED = "Cpus_allowed_list:";
 

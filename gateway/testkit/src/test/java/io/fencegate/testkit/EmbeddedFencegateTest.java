@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** Isolation and clean-up of the kit, and the message for a missing JVM flag. */
-@Tag("jdk")
 class EmbeddedFencegateTest {
 
     @Test

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The pinned profile from an unpacked tar.gz, used by other processes. */
 @Tag("system")
-@Tag("jdk")
 @Timeout(600)
 class PinnedProfileIT {
     private static final int LINES = Boolean.getBoolean("tests.full") ? 1_000_000 : 50_000;

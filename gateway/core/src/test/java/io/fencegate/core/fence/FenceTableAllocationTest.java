@@ -13,12 +13,10 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After warm-up the law allocates nothing: counted by the JVM, exactly, on the thread that runs it. */
-@Tag("jdk")
 final class FenceTableAllocationTest {
     private static final int WARM_UP = 200_000;
     private static final int COUNTED = 100_000;

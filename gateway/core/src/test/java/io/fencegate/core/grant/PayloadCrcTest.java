@@ -9,11 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checksums are the same on and off the heap, and those of the JDK. */
-@Tag("jdk")
 final class PayloadCrcTest {
     private final PayloadCrc payloadCrc = new PayloadCrc();
 

@@ -19,14 +19,12 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * After warm-up the lease table allocates nothing, whatever becomes of leases, waits and clients: counted by the JVM,
  * exactly, on the thread that runs it.
  */
-@Tag("jdk")
 final class LeaseTableAllocationTest {
     private static final int COUNTED = Boolean.getBoolean("tests.full") ? 10_000 : 2_000;
     private static final int WARM_UP = 3 * COUNTED;

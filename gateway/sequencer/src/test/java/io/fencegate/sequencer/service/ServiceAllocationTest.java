@@ -34,14 +34,12 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * After warm-up no command, tick or session message makes garbage, from the bytes that come in to the bytes that go out:
  * counted by the JVM, exactly, on the thread that runs the service.
  */
-@Tag("jdk")
 final class ServiceAllocationTest {
     private static final int WARM_UP = 20_000;
     private static final int COUNTED = 5_000;

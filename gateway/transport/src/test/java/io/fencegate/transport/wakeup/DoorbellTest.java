@@ -23,12 +23,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sleeps here outlast the test's timeout, so one lost wake-up fails it. */
-@Tag("jdk")
 class DoorbellTest {
     private static final long FOREVER_MS = 3_600_000;
     private static final int HAND_OFFS = 5_000;

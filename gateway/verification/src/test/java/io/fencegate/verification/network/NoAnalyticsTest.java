@@ -34,7 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * left out here: without the jar it is not needed.
  */
 @Tag("system")
-@Tag("jdk")
 class NoAnalyticsTest {
     private static final Path ROOT = Path.of(System.getProperty("root.directory"));
     private static final Pattern TELEPHONE = Pattern.compile("chronicle-analytics|chronicle\\.analytics");
