@@ -24,6 +24,9 @@ interface EarlierEntities {
     /** Makes every entity show what earlier holders have committed, inside the fenced transaction. */
     void refresh();
 
+    /** Returns false if only the application flushes the context. */
+    boolean isFlushedAtCommit();
+
     /** Returns this thread's open contexts that the manager's transactions use. */
     static List<EarlierEntities> of(final PlatformTransactionManager manager) {
         return HAS_JPA ? Jpa.find(manager) : List.of();

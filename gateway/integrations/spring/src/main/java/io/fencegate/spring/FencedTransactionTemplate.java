@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.dao.UncategorizedDataAccessException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -138,6 +138,10 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
             }
             return transactions.execute(status -> {
                 final JoinedTransaction transaction = JoinedTransaction.join(dataSource, isLocal(), claims.list());
+                if (transaction.hasNewFence() && !status.isNewTransaction() && isLocal() && !earlier.isEmpty()) {
+                    EnclosingTransaction.register(
+                            dataSource, new CommitFlush(status, earlier, FencedCallbacks.of(transaction)));
+                }
                 return runWork(transaction, () -> {
                     if (transaction.hasNewFence()) {
                         earlier.forEach(EarlierEntities::refresh);
@@ -145,6 +149,8 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
                     return work.get();
                 });
             });
+        } catch (final UncategorizedDataAccessException failure) {
+            throw JoinedFence.categorize(failure);
         } finally {
             enclosing.enter();
         }
@@ -188,10 +194,6 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
             final T result = work.get();
             hasReturned = true;
             return result;
-        } catch (final UncategorizedSQLException failure) {
-            // Spring does not know MariaDB's error for a row that is newer than the snapshot.
-            final SQLException cause = failure.getSQLException();
-            throw FenceTable.isSerializationFailure(cause) ? JoinedFence.translate(cause) : failure;
         } finally {
             ThreadWork.NONE.enter();
             if (!hasReturned) {

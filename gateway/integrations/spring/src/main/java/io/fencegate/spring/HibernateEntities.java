@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.hibernate.FlushMode;
 import org.hibernate.Hibernate;
 import org.hibernate.LockMode;
 import org.hibernate.engine.spi.EntityEntry;
@@ -60,6 +61,11 @@ final class HibernateEntities implements EarlierEntities {
             detach(deleted);
         }
         entities().forEach(session::refresh);
+    }
+
+    @Override
+    public boolean isFlushedAtCommit() {
+        return session.getHibernateFlushMode() != FlushMode.MANUAL;
     }
 
     /** Returns the entities that had a row when they were loaded or last flushed, and are not to be deleted. */

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.UncategorizedDataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.support.SQLStateSQLExceptionTranslator;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -31,6 +32,13 @@ final class JoinedFence implements TransactionSynchronization {
         }
         final DataAccessException known = new SQLStateSQLExceptionTranslator().translate(TASK, null, failure);
         return known == null ? new UncategorizedSQLException(TASK, null, failure) : known;
+    }
+
+    /** Spring does not know MariaDB's error for a row that is newer than the snapshot, from JDBC or from Hibernate. */
+    static DataAccessException categorize(final UncategorizedDataAccessException failure) {
+        return failure.getMostSpecificCause() instanceof SQLException cause && FenceTable.isSerializationFailure(cause)
+                ? translate(cause)
+                : failure;
     }
 
     /** Returns the current transaction's fence for this token, or null. A fence of an earlier token gives way. */

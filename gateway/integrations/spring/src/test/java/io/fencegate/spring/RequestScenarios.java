@@ -44,6 +44,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -57,6 +58,7 @@ import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -256,6 +258,10 @@ abstract class RequestScenarios {
         snapshot.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
         final List<Runnable> deposits = List.of(
                 () -> cart().total++,
+                () -> {
+                    cart().total++;
+                    snapshot.executeWithoutResult(TransactionStatus::flush);
+                },
                 () -> jdbc.update("UPDATE cart SET total = ?", queried("SELECT total FROM cart") + 1));
         for (final Runnable deposit : deposits) {
             inRequest(() -> assertThrows(
@@ -276,7 +282,7 @@ abstract class RequestScenarios {
             });
             assertEquals(before, (long) snapshot.execute(status -> queried(mode)));
         });
-        assertEquals(201, stored("total"));
+        assertEquals(301, stored("total"));
     }
 
     @Test
@@ -353,19 +359,19 @@ abstract class RequestScenarios {
         assertEquals(List.of(100L, 1L), List.of(stored("total"), stored("visits")));
     }
 
-    @Test
-    void aCallbackThatTheFinalFlushRegistersIsFenced() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallbackThatTheFinalFlushRegistersIsFenced(final boolean isJoined) {
         final Runnable callback = () -> {
             servers.expireLease("cart");
             asRival("UPDATE cart SET total = 100");
             addVisit();
         };
-        assertThrows(
-                LockLostException.class,
-                () -> underLock(() -> {
-                    cart().total++;
-                    cart().updateListener = () -> register("afterCommit", callback);
-                }));
+        final Runnable work = () -> underLock(() -> {
+            cart().total++;
+            cart().updateListener = () -> register("afterCommit", callback);
+        });
+        assertThrows(LockLostException.class, isJoined ? () -> in(Propagation.REQUIRED, work) : work::run);
         assertEquals(List.of(100L, 0L), List.of(stored("total"), stored("visits")));
     }
 
