@@ -9,7 +9,6 @@ import io.fencegate.assembly.control.HostList;
 import io.fencegate.assembly.control.Message;
 import io.fencegate.assembly.control.Request;
 import io.fencegate.assembly.secret.SealKeyFile;
-import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
@@ -22,42 +21,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** {@code server resize} and {@code server replace} on loopback. {@code chaos server} adds load and kills. */
 @Tag("system")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-class HostChangesTest {
-    private static final int PORTS_APART = 6;
-    private static final int PORTS = 54;
+class HostChangesTest extends HostFixture {
     private static final int CONTROL_PORT_OFFSET = 2;
-
-    @RegisterExtension
-    private final SpawnedServers servers = new SpawnedServers();
-
-    private final int port = PortFinder.inARow("127.0.0.1", PORTS);
-
-    @TempDir
-    private Path directory;
-
-    /** A host that is killed for good leaves its media drivers' files here. */
-    @TempDir
-    private Path memory;
-
-    private String secret;
-
-    @BeforeEach
-    void createSecret() {
-        secret = directory.resolve("secret").toString();
-        assertEquals(0, InProcess.run("server", "secret", secret).exitCode());
-    }
 
     @Test
     void aLeaseAndItsRecordsSurviveGrowingReplacingAndShrinking() throws Exception {
@@ -304,11 +277,6 @@ class HostChangesTest {
                         .split(" "));
     }
 
-    private static void awaitReady(final Spawned server) throws IOException {
-        final String line = server.line();
-        assertTrue(line != null && line.startsWith("READY "), server.err());
-    }
-
     private void expect(final int exitCode, final String text, final String command) {
         final InProcess result = InProcess.run((command + " --secret " + secret).split(" "));
         assertEquals(exitCode, result.exitCode(), result::toString);
@@ -322,15 +290,5 @@ class HostChangesTest {
                 InProcess.run(Map.of(), input, (command + " --url " + url + " --credentials " + secret).split(" "));
         assertEquals(0, result.exitCode(), result::toString);
         return result;
-    }
-
-    private String list(final int... hosts) {
-        return IntStream.of(hosts)
-                .mapToObj(host -> "127.0.0.1:" + (port + host * PORTS_APART))
-                .collect(Collectors.joining(","));
-    }
-
-    private Path dataOf(final int host) {
-        return directory.resolve("host" + host);
     }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
@@ -15,40 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Servers whose directories were lost, copied or rolled back, with no peer left that knows better. */
 @Tag("system")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-class LostStateTest {
-    private static final int PORTS_APART = 6;
-
-    @RegisterExtension
-    private final SpawnedServers servers = new SpawnedServers();
-
-    private final int port = PortFinder.inARow("127.0.0.1", 48);
-
-    @TempDir
-    private Path directory;
-
-    @TempDir
-    private Path memory;
-
-    private String secret;
-
-    @BeforeEach
-    void createSecret() {
-        secret = directory.resolve("secret").toString();
-        assertEquals(0, InProcess.run("server", "secret", secret).exitCode());
-    }
-
+class LostStateTest extends HostFixture {
     @Test
     void aSequencerFormsOnlyOnceForEachCreate() throws Exception {
         final Path data = directory.resolve("fencegate");
@@ -249,11 +223,6 @@ class LostStateTest {
         assertEquals(0, shell.waitFor(), script);
     }
 
-    private static Spawned awaitReady(final Spawned server) throws IOException {
-        assertTrue(String.valueOf(server.line()).startsWith("READY "), server.err());
-        return server;
-    }
-
     private static void stop(final Spawned server) throws Exception {
         server.terminate();
         assertEquals(0, server.awaitExit(), server.err());
@@ -266,13 +235,7 @@ class LostStateTest {
     }
 
     private String members(final int size) {
-        return IntStream.range(0, size)
-                .mapToObj(host -> "127.0.0.1:" + (port + host * PORTS_APART))
-                .collect(Collectors.joining(","));
-    }
-
-    private Path dataOf(final int host) {
-        return directory.resolve("host" + host);
+        return list(IntStream.range(0, size).toArray());
     }
 
     private Path originOf(final int host) {
