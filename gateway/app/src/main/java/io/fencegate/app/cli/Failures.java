@@ -55,18 +55,16 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
 
     /** Prints a failure, as JSON if {@code json} is set, and returns its exit code. */
     public int report(final Throwable failure, final boolean json) {
-        if (failure instanceof OutputClosedException) {
-            return ExitCode.OUTPUT_CLOSED.code();
-        }
-        if (failure instanceof AssemblyException failed) {
-            return report(CommandException.of(failed), json);
-        }
-        if (failure instanceof CommandException ended) {
-            return report(ended.exitCode(), ended.getMessage(), ended.details(), json);
-        }
-        if (failure instanceof ConfigurationException invalid) {
-            return report(ExitCode.USAGE, invalid.getMessage(), null, json);
-        }
+        return switch (failure) {
+            case OutputClosedException closed -> ExitCode.OUTPUT_CLOSED.code();
+            case AssemblyException failed -> report(CommandException.of(failed), json);
+            case CommandException ended -> report(ended.exitCode(), ended.getMessage(), ended.details(), json);
+            case ConfigurationException invalid -> report(ExitCode.USAGE, invalid.getMessage(), null, json);
+            default -> reportUnexpected(failure, json);
+        };
+    }
+
+    private int reportUnexpected(final Throwable failure, final boolean json) {
         // Chronicle keeps only the text of the error.
         if (Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(FailureText.CAUSES_MAX)

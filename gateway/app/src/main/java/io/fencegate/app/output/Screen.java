@@ -54,14 +54,8 @@ public record Screen(boolean outIsTerminal, boolean errIsTerminal, boolean outHa
         }
     }
 
-    /** From JDK 22, a console may exist without a terminal. */
     private static boolean hasConsole() {
         final Console console = System.console();
-        try {
-            return console != null
-                    && (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (final ReflectiveOperationException before22) {
-            return true;
-        }
+        return console != null && console.isTerminal();
     }
 }

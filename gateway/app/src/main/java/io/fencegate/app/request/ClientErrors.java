@@ -44,48 +44,32 @@ public final class ClientErrors {
     private ClientErrors() {}
 
     static CommandException of(final FencegateException failure, final Path directory) {
-        if (failure instanceof StaleTokenException stale) {
-            return staleToken(stale);
-        }
-        if (failure instanceof WrongIssuerException wrongIssuer) {
-            return wrongIssuer(wrongIssuer);
-        }
-        if (failure instanceof RefusedException refused) {
-            return refused(refused);
-        }
-        if (failure instanceof LeaseRefusedException refused) {
-            return leaseRefused(refused);
-        }
-        if (failure instanceof LoginRefusedException refused) {
-            return loginRefused(refused);
-        }
-        if (failure instanceof InDoubtException doubt) {
-            return inDoubt(doubt);
-        }
-        if (failure instanceof WriteUnansweredException noResponse) {
-            return unanswered(
-                    noResponse.sequenceLast() > noResponse.sequence()
-                            ? "writes were sent but got no response, so some or all may have been accepted"
-                            : "a write was sent but got no response, so it may have been accepted",
-                    noResponse);
-        }
-        if (failure instanceof NotReachableException) {
-            return unreachable(detailsOf(failure), directory);
-        }
-        if (failure instanceof AcknowledgedWritesLostException) {
-            return violation("acknowledgedWritesLost", failure, "the gateway has lost acknowledged writes", VERIFY);
-        }
-        if (failure instanceof ForeignWritesException) {
-            return violation("foreignWrites", failure, "another writer used this ticket", VERIFY);
-        }
-        if (failure instanceof GatewayWentBackException) {
-            return violation(
-                    "gatewayWentBack",
-                    failure,
-                    "the gateway's journal was replaced or rolled back",
-                    "if it was restored, check what it has lost and run the command again; otherwise " + VERIFY);
-        }
-        return new CommandException(ExitCode.IMPOSSIBLE, "the client stopped: " + failure.getMessage());
+        return switch (failure) {
+            case StaleTokenException stale -> staleToken(stale);
+            case WrongIssuerException wrongIssuer -> wrongIssuer(wrongIssuer);
+            case RefusedException refused -> refused(refused);
+            case LeaseRefusedException refused -> leaseRefused(refused);
+            case LoginRefusedException refused -> loginRefused(refused);
+            case InDoubtException doubt -> inDoubt(doubt);
+            case WriteUnansweredException noResponse ->
+                unanswered(
+                        noResponse.sequenceLast() > noResponse.sequence()
+                                ? "writes were sent but got no response, so some or all may have been accepted"
+                                : "a write was sent but got no response, so it may have been accepted",
+                        noResponse);
+            case NotReachableException unreachable -> unreachable(detailsOf(unreachable), directory);
+            case AcknowledgedWritesLostException lost ->
+                violation("acknowledgedWritesLost", lost, "the gateway has lost acknowledged writes", VERIFY);
+            case ForeignWritesException foreign ->
+                violation("foreignWrites", foreign, "another writer used this ticket", VERIFY);
+            case GatewayWentBackException wentBack ->
+                violation(
+                        "gatewayWentBack",
+                        wentBack,
+                        "the gateway's journal was replaced or rolled back",
+                        "if it was restored, check what it has lost and run the command again; otherwise " + VERIFY);
+            default -> new CommandException(ExitCode.IMPOSSIBLE, "the client stopped: " + failure.getMessage());
+        };
     }
 
     /** Like {@link #of}, for the timeout of an atomic batch. */

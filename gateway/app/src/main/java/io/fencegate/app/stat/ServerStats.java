@@ -168,18 +168,17 @@ final class ServerStats {
             json.put("name", name);
         }
         values.forEach((counter, value) -> {
-            if (value instanceof Map<?, ?> members) {
-                final ObjectNode group = Json.object();
-                members.forEach((member, count) -> group.put((String) member, (Long) count));
-                json.set(counter, group);
-            } else if (value instanceof List<?> texts) {
-                json.set(
-                        counter,
-                        Json.strings(texts.stream().map(Object::toString).toList()));
-            } else if (value instanceof Long number) {
-                json.put(counter, number.longValue());
-            } else {
-                json.put(counter, value.toString());
+            switch (value) {
+                case Map<?, ?> members -> {
+                    final ObjectNode group = json.putObject(counter);
+                    members.forEach((member, count) -> group.put((String) member, (Long) count));
+                }
+                case List<?> texts ->
+                    json.set(
+                            counter,
+                            Json.strings(texts.stream().map(Object::toString).toList()));
+                case Long number -> json.put(counter, number);
+                default -> json.put(counter, value.toString());
             }
         });
         return json;
