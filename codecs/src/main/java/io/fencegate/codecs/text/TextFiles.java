@@ -2,11 +2,12 @@ package io.fencegate.codecs.text;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** Reads the text files that people edit: settings, keys and credentials. Thread-safe. */
 public final class TextFiles {
@@ -16,19 +17,29 @@ public final class TextFiles {
     private TextFiles() {}
 
     /**
-     * Reads a file, a pipe or a device of at most {@code lengthMax} bytes, and decodes it with {@link #decode}.
+     * Reads UTF-8 from a file, a pipe or a device of at most {@code lengthMax} bytes.
      *
-     * @throws UnusableFileException if it is a directory, is too long or is not text
+     * @return the lines, each ended by a line feed, without byte order marks
+     * @throws UnusableFileException if it is a directory, is too long or is not text in UTF-8
      */
     public static String read(final Path file, final int lengthMax) throws IOException {
-        final String text = decode(readBytes(file, lengthMax));
+        final ByteBuffer bytes = ByteBuffer.wrap(readBytes(file, lengthMax));
+        final String text;
+        try {
+            text = StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+        } catch (final CharacterCodingException malformed) {
+            throw notText(file, new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8));
+        }
         if (text.indexOf(0) >= 0) {
-            throw new UnusableFileException("is not text: file=" + file + "; save it as UTF-8");
+            throw notText(file, text.substring(0, text.indexOf(0)));
         }
         if (text.lines().limit(LINES_MAX + 1).count() > LINES_MAX) {
             throw new UnusableFileException("has too many lines: file=" + file + " linesMax=" + LINES_MAX);
         }
-        return text;
+        // Concatenated files have a mark at the start of each part.
+        return text.lines()
+                .map(line -> line.substring(line.startsWith("\ufeff") ? 1 : 0) + '\n')
+                .collect(Collectors.joining());
     }
 
     /**
@@ -53,28 +64,9 @@ public final class TextFiles {
                 "is too long: file=" + file + " lengthMax=" + lengthMax + " bytes; check the path");
     }
 
-    /**
-     * Decodes UTF-16 if there is a byte order mark for it, else UTF-8, and Latin-1 for each line that is not valid
-     * UTF-8.
-     *
-     * @return the lines, each ended by a line feed, without byte order marks
-     */
-    static String decode(final byte[] bytes) {
-        final String raw = new String(bytes, StandardCharsets.ISO_8859_1);
-        final boolean isUtf16 = raw.startsWith("\u00ff\u00fe") || raw.startsWith("\u00fe\u00ff");
-        final Stream<String> lines = isUtf16
-                ? new String(bytes, StandardCharsets.UTF_16).lines()
-                : raw.lines().map(TextFiles::utf8IfValid);
-        final StringBuilder text = new StringBuilder(bytes.length);
-        // Concatenated files have a mark at the start of each part.
-        lines.forEach(line -> text.append(line, line.startsWith("\ufeff") ? 1 : 0, line.length())
-                .append('\n'));
-        return text.toString();
-    }
-
-    private static String utf8IfValid(final String latin1) {
-        final byte[] bytes = latin1.getBytes(StandardCharsets.ISO_8859_1);
-        final String utf8 = new String(bytes, StandardCharsets.UTF_8);
-        return Arrays.equals(bytes, utf8.getBytes(StandardCharsets.UTF_8)) ? utf8 : latin1;
+    private static UnusableFileException notText(final Path file, final String textBefore) {
+        final long line = (textBefore + '?').lines().count();
+        return new UnusableFileException("is not text in UTF-8: file=" + file + " line=" + line
+                + "; if it is in UTF-16 or Latin-1, save it as UTF-8");
     }
 }

@@ -113,15 +113,7 @@ public final class ConfigurationOptions {
             sources.set(0, new Source(sources.get(0).origin(), forMember.values()));
         }
         NativeDirectory.choose(terminal.environment(), directory(terminal));
-        final Configuration configuration = validate(sources, endpoints);
-        for (final Setting<?> setting : configuration.settings()) {
-            if (ValueSyntax.isLiteralPath(setting.name(), configuration.text(setting))) {
-                terminal.printNotice(
-                        setting.name() + " is taken literally, because a path of exactly that name exists: "
-                                + Path.of(configuration.text(setting)).toAbsolutePath());
-            }
-        }
-        return configuration;
+        return validate(sources, endpoints);
     }
 
     /**

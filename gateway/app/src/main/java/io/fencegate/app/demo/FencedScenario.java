@@ -32,7 +32,7 @@ final class FencedScenario {
                 + " resumes and writes.");
         final Path key = DataDirectory.sealKey(deployment.directory());
         SealKeyFile.create(key);
-        final String sealKey = Settings.SEAL_KEY_FILE.name() + "=" + key;
+        final String sealKey = Settings.SEAL_KEY_FILE.name() + "=\"" + key + '"';
 
         final ServerProcess sequencer = deployment.startNewSequencer("--set", sealKey);
         report.step(

@@ -58,7 +58,7 @@ final class ReplicatedScenario {
     ReplicatedScenario(final LocalDeployment deployment, final DemoReport report) {
         this.deployment = deployment;
         this.report = report;
-        sealKey = Settings.SEAL_KEY_FILE.name() + "=" + DataDirectory.sealKey(deployment.directory());
+        sealKey = Settings.SEAL_KEY_FILE.name() + "=\"" + DataDirectory.sealKey(deployment.directory()) + '"';
     }
 
     void run() {

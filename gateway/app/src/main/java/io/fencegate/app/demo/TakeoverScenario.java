@@ -81,7 +81,7 @@ final class TakeoverScenario {
     private void start() {
         final Path key = DataDirectory.sealKey(deployment.directory());
         SealKeyFile.create(key);
-        final String sealKey = Settings.SEAL_KEY_FILE.name() + "=" + key;
+        final String sealKey = Settings.SEAL_KEY_FILE.name() + "=\"" + key + '"';
         final ServerProcess sequencer = deployment.startNewSequencer("--nodes", "1", "--set", sealKey);
         report.step("sequencer", "started, pid=" + sequencer.process().pid());
         final ServerProcess driver = deployment.startServer("driver", "driver");

@@ -123,7 +123,7 @@ public final class ProxyTarget {
             return Map.of();
         }
         try {
-            return Source.file(file).values();
+            return Source.published(file).values();
         } catch (final ConfigurationException unreadable) {
             // A stopping server may have just removed it.
             if (Files.notExists(file)) {

@@ -127,7 +127,7 @@ public final class ClientOptions {
         put(flags, Settings.CLIENT_TIMEOUT, timeout);
         final Path endpoints = LocalEndpoints.file(directory(terminal));
         if (url.isLocal() && Files.isRegularFile(endpoints)) {
-            final List<Source> local = new ArrayList<>(List.of(Source.file(endpoints)));
+            final List<Source> local = new ArrayList<>(List.of(Source.published(endpoints)));
             local.addAll(defaults);
             final Configuration settings = configuration.read(terminal, local, flags);
             // A command for a cluster must not use the media driver or the token issuer of another server on this host.

@@ -106,7 +106,7 @@ final class StatOptions {
             final ConfigurationOptions configuration, final Terminal terminal, final Path directory) {
         final Path endpoints = DataDirectory.endpointsFile(directory);
         return configuration.read(
-                terminal, Files.isRegularFile(endpoints) ? List.of(Source.file(endpoints)) : List.of(), Map.of());
+                terminal, Files.isRegularFile(endpoints) ? List.of(Source.published(endpoints)) : List.of(), Map.of());
     }
 
     private static List<ServerStats> readRunning(

@@ -32,11 +32,19 @@ public record Source(String origin, Map<String, String> values) {
     }
 
     /**
-     * Reads a properties file in UTF-8, Latin-1, or UTF-16 with a byte order mark.
+     * Reads a properties file in UTF-8.
      *
      * @throws ConfigurationException if it cannot be read, or repeats a name
      */
     public static Source file(final Path file) {
+        final Source written = published(file);
+        final Map<String, String> values = new LinkedHashMap<>();
+        written.values.forEach((name, value) -> values.put(name, ValueSyntax.value(written.origin, name, value)));
+        return new Source(written.origin, values);
+    }
+
+    /** Like {@link #file}, for a file that a server has written: its values have no quotes or comments. */
+    public static Source published(final Path file) {
         final FileProperties properties = new FileProperties();
         try {
             properties.load(new StringReader(TextFiles.read(file, LENGTH_MAX)));
@@ -55,7 +63,7 @@ public record Source(String origin, Map<String, String> values) {
         }
         final Map<String, String> values = new LinkedHashMap<>();
         for (final String name : properties.stringPropertyNames()) {
-            values.put(name, ValueSyntax.value("file " + file, name, properties.getProperty(name)));
+            values.put(name, properties.getProperty(name));
         }
         return new Source("file " + file, values);
     }

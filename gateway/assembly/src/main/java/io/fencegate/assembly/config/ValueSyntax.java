@@ -1,15 +1,13 @@
 package io.fencegate.assembly.config;
 
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.LinkOption;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Quotes, trailing comments and {@code ~} in values. A path that exists exactly as it is written is always taken
- * literally, because data may be stored under it.
+ * Quotes, trailing comments and {@code ~} in values. The text alone decides what a value means. Earlier releases
+ * used a path as it was written, so a path that exists under such a name is refused: data may be stored there.
  *
  * <p>Any thread; looks up whether files exist.
  */
@@ -29,9 +27,6 @@ public final class ValueSyntax {
     /** Returns a setting's value without quotes and comment; throws ConfigurationException if it is ambiguous. */
     static String value(final String origin, final String name, final String written) {
         final boolean isPath = isPath(name);
-        if (isPath && exists(written.trim())) {
-            return written.trim();
-        }
         final String text = trim(written);
         final Matcher quoted = QUOTED.matcher(text);
         final boolean isQuoted = quoted.matches();
@@ -39,9 +34,12 @@ public final class ValueSyntax {
                 ? inside(quoted)
                 : (isPath ? PATH_COMMENT : COMMENT).matcher(text).replaceFirst("");
         try {
-            if (isPath && !isQuoted && POSSIBLE_COMMENT.matcher(value).find() && !exists(value)) {
+            if (isPath && !isQuoted && POSSIBLE_COMMENT.matcher(value).find()) {
                 throw new IllegalArgumentException("cannot distinguish the path from a comment;"
                         + " quote the path, or move the comment to its own line");
+            }
+            if (isPath && !value.equals(written.trim())) {
+                refuseIfExists(written.trim());
             }
             return isPath && AeronSettings.isAeronSetting(name) ? path(value).toString() : value;
         } catch (final IllegalArgumentException invalid) {
@@ -60,8 +58,8 @@ public final class ValueSyntax {
      * @throws IllegalArgumentException for an unmatched quote, {@code ~user} or a variable
      */
     public static Path path(final String written) {
-        if (written.isEmpty() || exists(written)) {
-            return Path.of(written);
+        if (startsWithQuote(written) || written.startsWith("~")) {
+            refuseIfExists(written);
         }
         final Matcher quoted = QUOTED.matcher(written);
         if (quoted.matches()) {
@@ -82,18 +80,6 @@ public final class ValueSyntax {
                     "only ~/ is expanded, and only with a home directory; write the full path");
         }
         return Path.of(home, written.substring(1));
-    }
-
-    /**
-     * Returns whether a value looks like a quoted, commented or home-relative path, but is taken literally because it
-     * exists. The user should then be warned.
-     */
-    public static boolean isLiteralPath(final String name, final String value) {
-        return isPath(name)
-                && (value.startsWith("~")
-                        || startsWithQuote(value)
-                        || PATH_COMMENT.matcher(value).find())
-                && exists(value);
     }
 
     /** Formats a value for a properties file, so that it loads unchanged. */
@@ -121,11 +107,10 @@ public final class ValueSyntax {
         return quoted.group(1).substring(1, quoted.group(1).length() - 1);
     }
 
-    private static boolean exists(final String text) {
-        try {
-            return Files.exists(Path.of(text), LinkOption.NOFOLLOW_LINKS);
-        } catch (final InvalidPathException invalid) {
-            return false;
+    private static void refuseIfExists(final String written) {
+        if (new File(written).exists()) {
+            throw new IllegalArgumentException("a path of exactly that name exists, but the text means another one;"
+                    + " write the full path that you mean, in quotes");
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.storage.durability.Durability;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -80,16 +81,42 @@ class TypedInputTest {
     }
 
     @Test
-    void anExistingPathIsTakenLiterally() throws IOException {
-        final Path stored = Files.createDirectory(directory.resolve("j # big disk"));
-        assertEquals(Optional.of(stored), read(Settings.JOURNAL_DIRECTORY, stored.toString()));
+    void theMeaningOfAPathDoesNotChangeWhenItIsCreated() throws IOException {
+        final Path odd = directory.resolve("j # big disk");
+        assertEquals(Optional.of(directory.resolve("j")), read(Settings.JOURNAL_DIRECTORY, odd.toString()));
+        assertEquals(Optional.of(odd), read(Settings.JOURNAL_DIRECTORY, "'" + odd + "'"));
+
+        Files.createDirectory(odd);
+        assertEquals(Optional.of(odd), read(Settings.JOURNAL_DIRECTORY, "'" + odd + "'"));
+        final String message = assertThrows(
+                        ConfigurationException.class, () -> read(Settings.JOURNAL_DIRECTORY, odd.toString()))
+                .getMessage();
+        assertTrue(message.contains("a path of exactly that name exists"), message);
+    }
+
+    @Test
+    void aPublishedPathIsTakenAsItIs() throws IOException {
+        final String path = directory.resolve("j #2").toString();
+        new LocalEndpoints(path, null, "aeron:ipc").write(directory);
+        assertEquals(
+                path,
+                Source.published(LocalEndpoints.file(directory)).values().get(Settings.CLIENT_AERON_DIRECTORY.name()));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "ISO-8859-1"})
-    void encodings(final String name) throws IOException {
-        final String text = (name.startsWith("UTF") ? "\ufeff" : "") + "journal.durability=DISK\r\n# J\u00fcrgen\r\n";
-        assertEquals(Durability.DISK, load(text, Charset.forName(name)).get(Settings.JOURNAL_DURABILITY));
+    @ValueSource(strings = {"\n", "\r\n", "\r"})
+    void aByteOrderMarkAndAnyLineEnd(final String end) throws IOException {
+        final String text = "\ufeff# J\u00fcrgen" + end + "\ufeffjournal.durability=DISK" + end;
+        assertEquals(Durability.DISK, load(text, StandardCharsets.UTF_8).get(Settings.JOURNAL_DURABILITY));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-16, 1", "x-UTF-16LE-BOM, 1", "ISO-8859-1, 2"})
+    void anotherEncodingIsRefusedWithItsLine(final String name, final int line) {
+        final String text = "journal.durability=DISK\r\njournal.directory=/srv/J\u00fcrgen\r\n";
+        final String message = assertThrows(ConfigurationException.class, () -> load(text, Charset.forName(name)))
+                .getMessage();
+        assertTrue(message.contains("is not text in UTF-8") && message.contains(" line=" + line + ";"), message);
     }
 
     private <T> T read(final Setting<T> setting, final String text) throws IOException {
