@@ -147,6 +147,36 @@ class ReclaimSurvivalTest {
     }
 
     @Test
+    void readAllFailsIfRetentionHasRemovedTheFirstRecords() throws IOException {
+        final String[] settings = {"--set", "tokens.issuer=etcd", "--set", "journal.segment.length=1m"};
+        start(settings);
+        try (FencedWriter old = client.open(grant("old"));
+                FencedWriter busy = client.open(grant("busy"))) {
+            old.write(VALUE);
+            old.write(VALUE);
+            for (int record = 0; record < 40; record++) {
+                busy.write(new byte[60_000]);
+            }
+        }
+        up.close();
+        JournalCheckpoint.write(directory.resolve("journal"), 0);
+        new JournalRetention(directory.resolve("journal")).keepFrom(Long.MAX_VALUE, Long.MAX_VALUE);
+        start(settings);
+        for (final String name : List.of("old", "new")) {
+            try (FencedWriter writer = client.open(grant(name))) {
+                writer.write("later".getBytes(StandardCharsets.UTF_8));
+            }
+        }
+
+        final InProcess incomplete = read("old", "--all");
+        assertEquals(1, incomplete.exitCode(), incomplete::toString);
+        assertTrue(incomplete.out().endsWith("later\n"), incomplete::toString);
+        assertTrue(incomplete.err().contains("TRIMMED: the history is incomplete"), incomplete.err());
+        final InProcess complete = read("new", "--all");
+        assertEquals(List.of(0, "later\n"), List.of(complete.exitCode(), complete.out()), complete.err());
+    }
+
+    @Test
     void aRunningLockKeepsAFenceThatItsProgramHasClosed() throws IOException {
         start("--nodes", "1", "--set", "fences.capacity=2");
         final String program = "echo $FENCEGATE_TICKET; exec cat";

@@ -269,7 +269,7 @@ class SystemTest {
         call("a\n", "write", "marked", "--ticket", ticket);
         assertEquals("", call("", fromFile).out());
         // As Windows saves it.
-        Files.writeString(file, Files.readString(file).replace("\n", "\r\n"), StandardCharsets.UTF_16);
+        Files.writeString(file, "\ufeff" + Files.readString(file).replace("\n", "\r\n"));
         call("b\nc\n", "write", "marked", "--ticket", ticket);
         assertEquals("b\nc\n", call("", fromFile).out());
         final String first = call("", "read", "marked", "--from-bookmark", "start", "--json")
@@ -297,6 +297,44 @@ class SystemTest {
         final InProcess changed = call("", fromFile);
         assertEquals(List.of(1, ""), List.of(changed.exitCode(), changed.out()), changed.err());
         assertTrue(changed.err().contains("HISTORY_CHANGED"), changed.err());
+    }
+
+    @Test
+    void aReaderStopsIfAnotherHasChangedItsBookmarkFile() throws Exception {
+        final String ticket = acquired("shared");
+        final Path file = directory.resolve("shared.bookmark");
+        call("a\n", "write", "shared", "--ticket", ticket);
+        try (Spawned follow = Spawned.start(
+                directory, "read", "shared", "--bookmark-file", file.toString(), "-f", "--dir", system.toString())) {
+            assertEquals("a", follow.line());
+            Await.slowlyUntil(
+                    () -> Files.exists(file)
+                            && Bookmark.parse(Files.readString(file)).offset() == 1,
+                    () -> "the bookmark after the first record");
+            final String other = Bookmark.at(0) + "\n";
+            Files.writeString(file, other);
+            call("b\n", "write", "shared", "--ticket", ticket);
+
+            assertEquals(2, follow.awaitExit(), follow.err());
+            assertTrue(follow.err().contains("another reader has changed it"), follow.err());
+            assertEquals(other, Files.readString(file));
+        }
+    }
+
+    @Test
+    void textFromOtherSystemsIsStoredAsCleanTextOrRefused() {
+        final String ticket = acquired("text");
+        assertEquals(
+                0, call("\ufeffa\r\nb\r\n", "write", "text", "--ticket", ticket).exitCode());
+        for (final String option : List.of("--atomic", "--json")) {
+            final InProcess refused = call("c\rd\r", "write", "text", "--ticket", ticket, option);
+            assertEquals(2, refused.exitCode(), refused.err());
+            assertTrue(refused.err().contains("carriage return"), refused.err());
+        }
+        assertEquals(
+                0,
+                call("e\rf\n", "write", "text", "--ticket", ticket, "--bytes").exitCode());
+        assertEquals("a\nb\ne\rf\n", call("", "read", "text", "--all").out());
     }
 
     @Test

@@ -30,11 +30,9 @@ final class AtomicInput {
                 add(lines.nextCopy(), "line=" + (records.size() + 1));
             }
         }
+        lines.checkEnd(resource, records.size() + 1, "nothing was written");
         if (lines.isLineTooLong()) {
             throw tooLong("line=" + (records.size() + 1));
-        }
-        if (lines.isLineCutOff()) {
-            throw LineBatches.cutOff(resource, records.size() + 1, "nothing was written");
         }
         return records;
     }

@@ -4,6 +4,11 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.agrona.DirectBuffer;
@@ -13,6 +18,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Splits a stream into lines in constant memory. A batch holds only lines that have already arrived, so iterating never
  * blocks.
  *
+ * <p>Text is UTF-8, with LF or CRLF as line ends. Byte order marks at the start of a line are skipped, and the batches
+ * end before a line that is not such text.
+ *
  * <p>One thread. The buffer that {@link #next()} returns is valid until the next call.
  */
 final class LineBatches implements Iterator<DirectBuffer> {
@@ -21,13 +29,18 @@ final class LineBatches implements Iterator<DirectBuffer> {
 
     private static final int READ_LENGTH = 256 << 10;
     private static final int NONE = -1;
+    private static final byte[] BYTE_ORDER_MARK = "\ufeff".getBytes(StandardCharsets.UTF_8);
+    private static final String NOT_UTF_8 = "is not UTF-8 text (it may be UTF-16, Latin-1 or binary)";
 
     private final InputStream in;
     private final int lengthMax;
-    private final boolean keepsCr;
+    private final boolean isText;
     private final boolean needsLineFeed;
     private final byte[] bytes;
     private final UnsafeBuffer line = new UnsafeBuffer();
+    private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+    private final ByteBuffer encoded;
+    private final CharBuffer decoded;
     private int start;
     private int end = NONE;
     private int limit;
@@ -35,19 +48,27 @@ final class LineBatches implements Iterator<DirectBuffer> {
     private int linesLeft;
     private boolean isInputOver;
 
-    /** With {@code needsLineFeed}, the end of the input does not end a line. */
-    LineBatches(final InputStream in, final int lengthMax, final boolean keepsCr, final boolean needsLineFeed) {
+    /** Why the next line is not text, or null. */
+    private String textError;
+
+    /**
+     * Unless {@code isText}, a line is all bytes before a line feed. With {@code needsLineFeed}, the end of the input
+     * does not end a line.
+     */
+    LineBatches(final InputStream in, final int lengthMax, final boolean isText, final boolean needsLineFeed) {
         this.needsLineFeed = needsLineFeed;
-        this.keepsCr = keepsCr;
+        this.isText = isText;
         this.in = in;
         this.lengthMax = lengthMax;
         bytes = new byte[lengthMax + READ_LENGTH];
+        encoded = ByteBuffer.wrap(bytes);
+        decoded = CharBuffer.allocate(lengthMax);
     }
 
-    /** Blocks until there is a line. Returns false at the end of the input, and at a line that is too long. */
+    /** Blocks until there is a line. Returns false at the end of the input, and at a line that is unusable. */
     boolean nextBatch() throws IOException {
         linesLeft = LINES_MAX;
-        while (!hasNext() && !isInputOver && !isLineTooLong()) {
+        while (!hasNext() && !isInputOver && !isLineTooLong() && textError == null) {
             read();
         }
         return hasNext();
@@ -57,28 +78,37 @@ final class LineBatches implements Iterator<DirectBuffer> {
         return length() > lengthMax;
     }
 
-    /** After the last batch, returns whether the input has ended inside a line. */
-    boolean isLineCutOff() {
-        return isInputOver && start < limit;
+    /**
+     * After the last batch, refuses a line that is not text or is cut off.
+     *
+     * @param number of the line after the last batch
+     * @param outcome says what was written
+     */
+    void checkEnd(final String resource, final long number, final String outcome) {
+        final String where = ": resource=" + resource + " line=" + number + "; " + outcome;
+        if (textError != null) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the input " + textError + where + "; save it as UTF-8 with LF or CRLF line ends, or store its"
+                            + " bytes as they are with --bytes (a record per line feed) or --file (one record)");
+        }
+        if (isInputOver && start < limit && !isLineTooLong()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the input ends inside a line, so its producer may have failed" + where
+                            + "; end each line with a line feed, or pass a record's bytes with --file");
+        }
     }
 
-    /** Returns the refusal of a line that is cut off. {@code outcome} says what was written. */
-    static CommandException cutOff(final String resource, final long line, final String outcome) {
-        return new CommandException(
-                ExitCode.USAGE,
-                "the input ends inside a line, so its producer may have failed: resource=" + resource + " line=" + line
-                        + "; " + outcome + "; end each line with a line feed, or pass a record's bytes with --file");
-    }
-
-    /** Length of the next line so far, without a carriage return that a line feed follows or may yet follow. */
+    /** Length of the next line so far, without a carriage return at its end. */
     private int length() {
-        final boolean endsWithCr = !keepsCr && scanned > start && bytes[scanned - 1] == '\r';
-        return scanned - start - (endsWithCr && (scanned < limit || !isInputOver) ? 1 : 0);
+        final boolean endsWithCr = isText && scanned > start && bytes[scanned - 1] == '\r';
+        return scanned - start - (endsWithCr ? 1 : 0);
     }
 
     @Override
     public boolean hasNext() {
-        return linesLeft > 0 && end != NONE && !isLineTooLong();
+        return linesLeft > 0 && end != NONE && !isLineTooLong() && textError == null;
     }
 
     @Override
@@ -114,11 +144,42 @@ final class LineBatches implements Iterator<DirectBuffer> {
     }
 
     private void findEnd() {
+        while (isText && startsWithMark()) {
+            start += BYTE_ORDER_MARK.length;
+            scanned = Math.max(scanned, start);
+        }
         int index = scanned;
         while (index < limit && bytes[index] != '\n') {
             index++;
         }
         scanned = index;
         end = index < limit || isInputOver && index > start && !needsLineFeed ? index : NONE;
+        if (isText && (end != NONE || isInputOver || isLineTooLong())) {
+            textError = findTextError();
+        }
+    }
+
+    private boolean startsWithMark() {
+        final int markEnd = Math.min(limit, start + BYTE_ORDER_MARK.length);
+        return Arrays.equals(bytes, start, markEnd, BYTE_ORDER_MARK, 0, BYTE_ORDER_MARK.length);
+    }
+
+    /** Checks the next line up to the limit on its length, so a line that is too long also gets its real cause. */
+    private String findTextError() {
+        final int checkedEnd = start + Math.min(length(), lengthMax);
+        final boolean isWhole = end != NONE && !isLineTooLong();
+        encoded.limit(checkedEnd).position(start);
+        if (decoder.reset().decode(encoded, decoded.clear(), isWhole).isError()) {
+            return NOT_UTF_8;
+        }
+        for (int index = start; index < checkedEnd; index++) {
+            if (bytes[index] == 0) {
+                return NOT_UTF_8;
+            }
+            if (bytes[index] == '\r') {
+                return "has a carriage return that no line feed follows";
+            }
+        }
+        return null;
     }
 }

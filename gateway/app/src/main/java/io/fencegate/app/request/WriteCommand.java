@@ -31,6 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
         description = {
             "Write records to a resource, using a ticket or an external token.",
             "Writes one record per line of standard input, or one per --file, of at most 64 KiB."
+                    + " Lines are UTF-8 and end with LF or CRLF; other input is refused without --bytes."
                     + " From a pipe, a last line without a line feed is refused, because it may be cut off."
                     + " Lines are pipelined and receipts are printed in order;"
                     + " writing continues if the output is closed. Another call with the same ticket continues"
@@ -49,7 +50,7 @@ import tools.jackson.databind.node.ObjectNode;
             "",
             "Exit codes: 0 all records written; 1 refused, for example STALE_TOKEN, BAD_SEAL or"
                     + " OFFSET_MISMATCH;"
-                    + " 2 invalid usage or ticket, or a line is cut off; 3 gateway unreachable, or a write is in doubt;"
+                    + " 2 invalid usage or ticket, or a line is cut off or not text; 3 gateway unreachable, or a write is in doubt;"
                     + " 4 the gateway lost acknowledged writes, or another writer used the ticket."
         })
 public final class WriteCommand extends ClientCommand {
@@ -66,8 +67,10 @@ public final class WriteCommand extends ClientCommand {
             description = "Write the bytes of this file as one record;" + " may be repeated.")
     private List<Path> files = List.of();
 
-    @Option(names = "--keep-cr", description = "Keep the carriage return of a CRLF line end as part of the record.")
-    private boolean keepsCr;
+    @Option(
+            names = {"--bytes", "--keep-cr"},
+            description = "Store all bytes before each line feed as they are, including carriage returns.")
+    private boolean keepsBytes;
 
     @Option(
             names = "--if-next",
@@ -217,16 +220,15 @@ public final class WriteCommand extends ClientCommand {
                 receipts.flush();
             }
         }
+        lines.checkEnd(name, receipts.count() + 1, "only the earlier lines were written");
         if (lines.isLineTooLong()) {
             throw tooLarge("line=" + (receipts.count() + 1));
-        }
-        if (lines.isLineCutOff()) {
-            throw LineBatches.cutOff(name, receipts.count() + 1, "only the earlier lines were written");
         }
     }
 
     private LineBatches inputLines(final int lengthMax) {
-        return new LineBatches(terminal().in(), lengthMax, keepsCr, terminal().isInputPiped());
+        return new LineBatches(
+                terminal().in(), lengthMax, !keepsBytes, terminal().isInputPiped());
     }
 
     private byte[] bytesOf(final Path file) throws IOException {

@@ -60,6 +60,6 @@ class AtomicInputTest {
     }
 
     private static LineBatches linesOf(final InputStream in) {
-        return new LineBatches(in, WireLimits.PAYLOAD_LENGTH_MAX, false, true);
+        return new LineBatches(in, WireLimits.PAYLOAD_LENGTH_MAX, true, true);
     }
 }
