@@ -35,7 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Programs that run under a lease: they get it, they lose it, and they are ended for it. */
 @Tag("system")
 @Timeout(300)
-@Tag("jdk")
 class LockTest {
     /** Says on standard output that it runs, and goes on until it is told to end. */
     private static final String PATIENT = "echo up; while :; do sleep 0.1; done";
@@ -305,15 +304,26 @@ class LockTest {
     }
 
     @Test
-    void aMinimumHoldDoesNotHideARevokeBeforeTheProgramExits() throws Exception {
-        try (Spawned lock = lock("unnoticed", "2h", "echo up; cat", "--hold-at-least", "1h")) {
-            assertEquals("up", lock.line(), lock.err());
-            assertEquals(0, call("revoke", "unnoticed").exitCode());
-            lock.endInput();
+    void withoutAWatchARevokeIsFoundAtTheEndEvenWithAMinimumHold() throws Exception {
+        try (Spawned watch = Spawned.start(directory, "watch", "--dir", system.toString())) {
+            assertTrue(watch.line().startsWith("WATCHING"), watch.err());
+            limitWatches(1, 1);
+            try (Spawned lock = lock("unnoticed", "2h", "echo up; cat", "--hold-at-least", "1h")) {
+                assertEquals("up", lock.line(), lock.err());
+                assertEquals(0, call("revoke", "unnoticed").exitCode());
+                lock.endInput();
 
-            assertEquals(1, lock.awaitExit(), lock.err());
-            assertTrue(lock.err().contains("LEASE_LOST: the lease ended before CMD exited"), lock.err());
+                assertEquals(1, lock.awaitExit(), lock.err());
+                assertTrue(lock.err().contains("LEASE_LOST: the lease ended before CMD exited"), lock.err());
+            }
+        } finally {
+            limitWatches(10_000, 128);
         }
+    }
+
+    private static void limitWatches(final int all, final int perSession) {
+        final InProcess set = call("sequencer", "limits", "set", "watches=" + all, "watchesPerSession=" + perSession);
+        assertEquals(0, set.exitCode(), set.err());
     }
 
     @Test
@@ -356,10 +366,11 @@ class LockTest {
         assertTrue(lease.contains("\"waiters\":0"), lease);
     }
 
+    /** No renewal is due during this test. */
     @Test
-    void aProgramWhoseLeaseIsRevokedIsEndedWithItsChildren() throws Exception {
+    void aProgramWhoseLeaseIsRevokedIsEndedAtOnceWithItsChildren() throws Exception {
         try (Spawned lock =
-                lock("revoked", "4s", "trap '' TERM; sleep 1000 & echo $!; wait; wait", "--grace", "300ms")) {
+                lock("revoked", "2h", "trap '' TERM; sleep 1000 & echo $!; wait; wait", "--grace", "300ms")) {
             final long child = Long.parseLong(lock.line());
             assertEquals(0, call("revoke", "revoked").exitCode());
 

@@ -484,7 +484,7 @@ public final class FencegateClient implements AutoCloseable {
      * @throws io.fencegate.client.error.FencedException if recovery fails; the suppressed exceptions give the cause
      */
     public FencedWriter openOrHeal(final Grant grant) {
-        return HealingOpen.open(this, grant);
+        return HealingOpen.open(this, grant, config.times().callTimeoutNs());
     }
 
     /**

@@ -23,17 +23,20 @@ final class HealingOpen {
 
     private HealingOpen() {}
 
-    static FencedWriter open(final FencegateClient client, final Grant grant) {
+    static FencedWriter open(final FencegateClient client, final Grant grant, final long timeoutNs) {
         Grant current = grant;
         try {
             for (int heals = 0; heals < HEALS_MAX; heals++) {
                 try {
-                    return heals == 0 ? client.open(current) : openHealed(client, current);
+                    // A ticket from elsewhere is not given a new seal.
+                    return heals == 0 && !client.healer().isOwn(grant)
+                            ? client.open(current)
+                            : openOrReseal(client, current, timeoutNs);
                 } catch (final FencedException fenced) {
                     current = heal(client, current, fenced);
                 }
             }
-            return openHealed(client, current);
+            return openOrReseal(client, current, timeoutNs);
         } catch (final RuntimeException | Error unopened) {
             if (current != grant) {
                 release(client, current, unopened);
@@ -42,9 +45,9 @@ final class HealingOpen {
         }
     }
 
-    private static FencedWriter openHealed(final FencegateClient client, final Grant healed) {
-        final SealRetry retry = new SealRetry();
-        Grant current = healed;
+    private static FencedWriter openOrReseal(final FencegateClient client, final Grant own, final long timeoutNs) {
+        final SealRetry retry = new SealRetry(timeoutNs);
+        Grant current = own;
         while (true) {
             try {
                 return client.open(current);

@@ -40,14 +40,14 @@ public final class AcquireCommand extends LeasingCommand {
     int onGranted(final FencegateClient client, final Lease granted, final SignalForwarder signals) {
         final Lease lease = fence(client, granted);
         if (signals.hasSignal()) {
-            release(client, lease);
+            release(client, lease.grant());
             return endedBySignal(signals);
         }
         try {
             print(Formats.lease("GRANTED", lease), lease.ticket());
         } catch (final OutputClosedException closed) {
             // Nobody received the ticket, so the lease would block the resource for its whole TTL.
-            release(client, lease);
+            release(client, lease.grant());
             throw closed;
         }
         return ExitCode.DONE.code();

@@ -15,16 +15,27 @@ import java.util.concurrent.TimeUnit;
  * <p>Runs on the main thread.
  */
 final class KeptLease implements LeaseListener {
+    private final FencegateClient client;
     private final Terminal terminal;
-    private final LeaseKeeper keeper;
+    private LeaseKeeper keeper;
     private LeaseLoss loss;
     private long deadlineNs = System.nanoTime();
     private boolean isRenewed;
 
     /** Starts renewing the lease. */
     KeptLease(final FencegateClient client, final Lease lease, final Terminal terminal) {
+        this.client = client;
         this.terminal = terminal;
         this.keeper = client.keep(lease, this);
+    }
+
+    /** Starts a renewal before it is due, without blocking. */
+    void renewNow() {
+        if (!isLost()) {
+            // A keeper's first renewal is due at once.
+            keeper.close();
+            keeper = client.keep(keeper.lease(), this);
+        }
     }
 
     @Override

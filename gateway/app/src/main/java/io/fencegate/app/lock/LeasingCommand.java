@@ -1,9 +1,11 @@
 package io.fencegate.app.lock;
 
+import io.fencegate.app.cli.Formats;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.ClientCommand;
 import io.fencegate.app.request.ClientErrors;
 import io.fencegate.app.request.Durations;
+import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.DeniedException;
 import io.fencegate.client.error.FencegateException;
@@ -14,6 +16,7 @@ import io.fencegate.client.error.WaitCancelledException;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.lease.PendingLease;
 import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.time.Duration;
 import java.util.Set;
@@ -94,7 +97,7 @@ abstract class LeasingCommand extends ClientCommand {
             throw failure;
         }
         if (signals.hasSignal()) {
-            release(client, lease);
+            release(client, lease.grant());
             return endedBySignal(signals);
         }
         return onGranted(client, lease, signals);
@@ -110,22 +113,32 @@ abstract class LeasingCommand extends ClientCommand {
             return granted;
         }
         progress().update("waiting for the gateway to fence earlier holders: resource=" + name());
-        final FenceRaiser raiser = new FenceRaiser(client, granted, terminal());
+        Grant grant = granted.grant();
         try {
-            raiser.raise(timeoutNs());
-            return raiser.lease();
+            final FencedWriter writer = client.openOrHeal(grant);
+            grant = writer.grant();
+            // An open writer would take the resource back from the ticket's user after a reconnect.
+            // A closed one's fence could be reclaimed before it is pinned.
+            writer.abandon();
+            if (grant.token() != granted.token()) {
+                terminal()
+                        .printNotice("the gateway did not accept the lease's token, as happens after a restore, power"
+                                + " loss, a sequencer rebuild or a reclaim of newer fences; the lease was released"
+                                + " and acquired again: resource=" + name() + " token=" + Formats.token(grant.token()));
+            }
+            return grant.equals(granted.grant()) ? granted : client.renew(grant, timeToLive);
         } catch (final FencegateException unfenced) {
             terminal()
                     .printNotice(
                             "giving up the lease, because earlier holders could not be fenced: resource=" + name());
-            release(client, raiser.lease());
+            release(client, grant);
             throw unfenced;
         }
     }
 
-    final void release(final FencegateClient client, final Lease lease) {
+    final void release(final FencegateClient client, final Grant grant) {
         try {
-            client.release(lease.grant());
+            client.release(grant);
         } catch (final LeaseLostException ended) {
             // The lease has already ended.
             return;

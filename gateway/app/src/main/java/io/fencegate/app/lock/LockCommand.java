@@ -3,7 +3,6 @@ package io.fencegate.app.lock;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.cli.NativeDirectory;
 import io.fencegate.app.exec.UserCommand;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
@@ -139,7 +138,7 @@ public final class LockCommand extends LeasingCommand {
         if (!ProcessCalls.load()) {
             terminal()
                     .printNotice("orphaned processes will not be terminated when the lease ends:"
-                            + " that needs 64-bit Linux and native code; " + NativeDirectory.REMEDY);
+                            + " that needs 64-bit Linux");
         }
     }
 
@@ -194,7 +193,7 @@ public final class LockCommand extends LeasingCommand {
     @Override
     int onGranted(final FencegateClient client, final Lease lease, final SignalForwarder signals) {
         minimum.start();
-        if (skipIfHeld && !mayWait() && !minimum.isTickFree(client, lease, () -> release(client, lease))) {
+        if (skipIfHeld && !mayWait() && !minimum.isTickFree(client, lease, () -> release(client, lease.grant()))) {
             return 0;
         }
         try (ProcessTree tree = new ProcessTree()) {
@@ -269,23 +268,20 @@ public final class LockCommand extends LeasingCommand {
         }
         boolean hasEnded = false;
         final ProcessTree.Outcome outcome;
-        try {
-            hasEnded = renewUntilExit(client, kept, process);
+        try (EndWatch watch = new EndWatch(client, lease)) {
+            hasEnded = renewUntilExit(client, kept, watch, process);
         } finally {
             outcome = process.stop();
             report(hasEnded ? "the rest of CMD's process tree" : "CMD", outcome);
         }
         final boolean mayRelease = hasEnded && outcome != ProcessTree.Outcome.SURVIVED;
-        final MinimumHold.Outcome hold =
-                hasEnded ? minimum.holdOn(client, kept, signals, mayRelease) : MinimumHold.Outcome.NONE;
-        if (mayRelease && hold != MinimumHold.Outcome.LEFT_TO_EXPIRE) {
+        final boolean isLeftToExpire = hasEnded && minimum.holdOn(client, kept, mayRelease);
+        if (mayRelease && !isLeftToExpire) {
             release(client, kept);
         } else {
             kept.keeper().close();
         }
-        if (kept.isLost() && hold != MinimumHold.Outcome.NONE) {
-            minimum.reportLoss(kept.loss());
-        } else if (kept.isLost()) {
+        if (kept.isLost()) {
             throw lost(kept.loss(), hasEnded ? "before CMD exited" : "while CMD was running");
         }
         if (!hasEnded) {
@@ -296,10 +292,13 @@ public final class LockCommand extends LeasingCommand {
 
     /** Returns whether CMD ended while the lease was confirmed. */
     private boolean renewUntilExit(
-            final FencegateClient client, final KeptLease kept, final SupervisedProcess process) {
+            final FencegateClient client, final KeptLease kept, final EndWatch watch, final SupervisedProcess process) {
         while (!kept.isLost()) {
             while (client.poll() > 0) {
                 Thread.onSpinWait();
+            }
+            if (watch.poll()) {
+                kept.renewNow();
             }
             if (pin != null) {
                 pin.poll();

@@ -76,6 +76,16 @@ public final class Healer {
         }
     }
 
+    /**
+     * Internal: whether a grant is this client's, and not that of a ticket from elsewhere.
+     *
+     * @param grant any grant
+     * @return whether this client has acquired under the grant's client ID
+     */
+    public boolean isOwn(final Grant grant) {
+        return grant.clientId() == clientId && handles.hasAcquired();
+    }
+
     private PendingHeal start(final Grant grant, final FencedException refusal) {
         final boolean isOfGrant = refusal.resource().equals(grant.resource()) && refusal.token() == grant.token();
         if (!isOfGrant || refusal.fenceToken() == 0) {
@@ -86,8 +96,7 @@ public final class Healer {
         }
         final Fence fence = new Fence(refusal.fenceToken(), refusal.fenceClientId(), refusal.proof());
         // The ticket's owner can acquire again under its ID at any time, and would get the healed grant too.
-        final boolean isOwn = grant.clientId() == clientId && handles.hasAcquired();
-        final long holderId = isOwn ? clientId : new SecureRandom().nextLong() | 1;
+        final long holderId = isOwn(grant) ? clientId : new SecureRandom().nextLong() | 1;
         return handles.add(new PendingHeal(handles, grant, holderId, fence));
     }
 

@@ -2,6 +2,7 @@ package io.fencegate.proxy.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
@@ -51,6 +52,12 @@ class LateCheckInTest {
             assertEquals(0, healed.join());
 
             forgetFloor();
+            // This token is above the floor, so it needs only a new seal.
+            final CompletableFuture<Long> resealed =
+                    beforeCheckIn(() -> CompletableFuture.supplyAsync(this::healAndWrite));
+            assertEquals(1, resealed.join());
+
+            forgetFloor();
             try (HeldLock held = beforeCheckIn(gate.mutex("java")::acquireAsync).join()) {
                 assertEquals(0, held.write(new byte[1]).offset());
             }
@@ -71,7 +78,10 @@ class LateCheckInTest {
     private long healAndWrite() {
         try (FencegateClient client = FencegateClient.connect(servers.clientConfig())) {
             final Grant low = client.acquire("healed", TTL, Duration.ZERO).grant();
-            return client.openOrHeal(low).write(new byte[1]).offset();
+            final FencedWriter writer = client.openOrHeal(low);
+            final long offset = writer.write(new byte[1]).offset();
+            client.release(writer.grant());
+            return offset;
         }
     }
 
