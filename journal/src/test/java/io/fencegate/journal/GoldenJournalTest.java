@@ -17,7 +17,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  * byte; who changes the format changes its version, {@code docs/spec/journal-format.md} and this file, which {@code -Dgolden.renew=true} writes
  * anew.
  */
-@Tag("jdk")
 class GoldenJournalTest {
     private static final Path MODULE = Path.of(System.getProperty("root.directory"), "journal");
     private static final Path GOLDEN =

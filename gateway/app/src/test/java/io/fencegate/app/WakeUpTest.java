@@ -44,7 +44,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A gateway whose media driver is another process with the default profile. */
 @Tag("system")
-@Tag("jdk")
 class WakeUpTest {
     private static final int ROUNDS_MAX = 50;
     private static final int WRITES = 200;

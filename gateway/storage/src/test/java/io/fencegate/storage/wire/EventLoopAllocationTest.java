@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** After warm-up the line makes no garbage: counted on its own thread, with everything real. */
 @Tag("system")
-@Tag("jdk")
 class EventLoopAllocationTest {
     private static final boolean IS_FULL = Boolean.getBoolean("tests.full");
     private static final int PENDING_MAX = 200;
