@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicReference;
  * What is wrong with it is its main class.
  */
 public class FakePeer implements Peer {
-    private static final int WRITES_BEFORE_DEATH = 20;
-    private static final int GRANTS_BEFORE_REPEAT = 20;
+    private static final int WRITES_BEFORE_DEATH = 2;
+    private static final int GRANTS_BEFORE_REPEAT = 2;
 
     private final Map<String, Long> fences = new ConcurrentHashMap<>();
     private final Map<String, byte[]> values = new ConcurrentHashMap<>();

@@ -61,7 +61,7 @@ class BrokenPeersTest {
     @Tag("full")
     void aRepeatedTokenFailsItsJob() throws Exception {
         assertFailed(
-                rows(FakePeer.Repeating.class, "cycle").getFirst(), "a later grant is not higher: grant=20 before=20");
+                rows(FakePeer.Repeating.class, "cycle").getFirst(), "a later grant is not higher: grant=2 before=2");
     }
 
     private List<Measure> rows(final Class<?> adapter, final String... jobs) throws Exception {
@@ -71,7 +71,7 @@ class BrokenPeersTest {
                 adapter.getName(),
                 new JavaServer(OF_THIS_TEST, "redis", FakeServer.class.getName()),
                 Set.of(DurabilityClass.PAGE_CACHE));
-        final PeersSize blocks = new PeersSize(List.of(peer.name()), 64, 2, TimeUnit.MILLISECONDS.toNanos(200));
+        final PeersSize blocks = new PeersSize(List.of(peer.name()), 64, 2, TimeUnit.MILLISECONDS.toNanos(20));
         final JobsSize size = new JobsSize(
                 List.of(jobs), List.of("laptop"), List.of(Transport.IPC), blocks, 0, Duration.ZERO, List.of());
         final Installation installation =
