@@ -22,11 +22,13 @@ final class ProofMark {
 
     private final Path file;
     private final long position;
+    private final long logEnd;
     private boolean hasReported;
 
     /** Reads the mark of a node whose log ends at {@code logEnd}, and stores it if it is new. */
     ProofMark(final Path cluster, final long logEnd) {
         file = cluster.resolve(FILE_NAME);
+        this.logEnd = logEnd;
         try {
             final long stored = Files.exists(file) ? read() : Long.MAX_VALUE;
             // Power loss may have taken the end of a log that is not synced.
@@ -44,10 +46,11 @@ final class ProofMark {
      *
      * @param logPosition the end of the entry that holds the proof
      * @param report returns false if the proof could not be stored, so that the next start must find it again
+     * @return whether it has reported a proof that was in the log before this start
      */
-    void onProof(final long logPosition, final BooleanSupplier report) {
+    boolean onProof(final long logPosition, final BooleanSupplier report) {
         if (logPosition <= position || hasReported) {
-            return;
+            return false;
         }
         hasReported = true;
         try {
@@ -55,6 +58,7 @@ final class ProofMark {
                 Files.deleteIfExists(file);
                 SyncedFile.sync(file.getParent());
             }
+            return logPosition <= logEnd;
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot remove a file of the node: file=" + file, e);
         }

@@ -172,6 +172,13 @@ public final class NodeGuard {
         });
     }
 
+    /** Stops the process at once if {@link #onProof} was called. Any thread may call this. */
+    public void stopIfCondemned(final AssemblyListener listener) {
+        if (condemned != null) {
+            listener.onFatalFailure(FailureKind.INVALID, condemned.getMessage(), null);
+        }
+    }
+
     /** Stores a proof that the nodes lack a part of their history, and returns whether that has succeeded. */
     public boolean onProof(final String finding) {
         condemned = condemn(finding);

@@ -466,6 +466,11 @@ public final class Sequencers {
         }
 
         @Override
+        public void onRollbackReplayed() {
+            guard.stopIfCondemned(listener);
+        }
+
+        @Override
         public void onStopped(final int member, final StopReason reason, final String message, final Throwable cause) {
             final FailureKind kind = switch (reason) {
                 case CONFIGURATION, KEY_MISSING -> FailureKind.INVALID;

@@ -52,4 +52,9 @@ public interface StopListener {
     default boolean onRollback(final RollbackEvidence evidence) {
         return true;
     }
+
+    /** Follows {@link #onRollback} if a replay has found the proof. The node has not served since its start. */
+    default void onRollbackReplayed() {
+        // Only a listener that stops at a proof has anything to do.
+    }
 }
