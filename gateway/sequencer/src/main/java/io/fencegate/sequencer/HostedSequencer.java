@@ -64,11 +64,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
         service.notices(notice -> listener.onProgress(config.memberId(), "member " + config.memberId() + " " + notice));
         service.waiters(new WaiterWakeUps(config.aeronDirectory().toString()));
         final HostedSequencer hosted = new HostedSequencer(config, service, counters);
-        service.proofs(found -> {
-            if (hosted.proofs.onProof(counters.positionApplied(), () -> listener.onRollback(found))) {
-                listener.onRollbackReplayed();
-            }
-        });
+        service.proofs(found -> hosted.proofs.onEvidence(counters.positionApplied(), found, listener));
         return hosted;
     }
 

@@ -1,12 +1,13 @@
 package io.fencegate.sequencer;
 
 import io.fencegate.codecs.internal.SyncedFile;
+import io.fencegate.sequencer.service.RollbackEvidence;
+import io.fencegate.sequencer.service.StopListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.BooleanSupplier;
 
 /**
  * The log position after which a proof of a rollback counts, in the file {@code cluster/proofs.after}. A replay
@@ -42,25 +43,25 @@ final class ProofMark {
     }
 
     /**
-     * Reports the first proof that counts.
+     * Reports the first proof that counts. Evidence that is no proof changes nothing, and a replay dismisses it again.
      *
-     * @param logPosition the end of the entry that holds the proof
-     * @param report returns false if the proof could not be stored, so that the next start must find it again
-     * @return whether it has reported a proof that was in the log before this start
+     * @param logPosition the end of the entry that holds the evidence
      */
-    boolean onProof(final long logPosition, final BooleanSupplier report) {
-        if (logPosition <= position || hasReported) {
-            return false;
+    void onEvidence(final long logPosition, final RollbackEvidence evidence, final StopListener listener) {
+        if (logPosition <= position || hasReported || !listener.isProof(evidence)) {
+            return;
         }
         hasReported = true;
         try {
-            if (report.getAsBoolean()) {
+            if (listener.onRollback(evidence)) {
                 Files.deleteIfExists(file);
                 SyncedFile.sync(file.getParent());
             }
-            return logPosition <= logEnd;
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot remove a file of the node: file=" + file, e);
+        }
+        if (logPosition <= logEnd) {
+            listener.onRollbackReplayed();
         }
     }
 

@@ -1,7 +1,10 @@
 package io.fencegate.sequencer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.sequencer.service.RollbackEvidence;
+import io.fencegate.sequencer.service.StopListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,13 +60,58 @@ class ProofMarkTest {
         assertEquals(List.of(200L), run(300, true, 200));
     }
 
+    @Test
+    void evidenceThatIsNoProofHidesNoLaterProof() {
+        final ProofMark mark = new ProofMark(cluster, -1);
+        final Listener listener = new Listener(true);
+
+        mark.onEvidence(100, new RollbackEvidence("100", false), listener);
+        assertTrue(Files.exists(cluster.resolve("proofs.after")));
+        mark.onEvidence(200, new RollbackEvidence("200", true), listener);
+
+        assertEquals(List.of(200L), listener.reported);
+    }
+
     /** Starts a node, applies the proofs at these positions, and returns those that it reports. */
     private List<Long> run(final long logEnd, final boolean canStore, final long... proofs) {
         final ProofMark mark = new ProofMark(cluster, logEnd);
-        final List<Long> reported = new ArrayList<>();
+        final Listener listener = new Listener(canStore);
         for (final long position : proofs) {
-            mark.onProof(position, () -> reported.add(position) && canStore);
+            mark.onEvidence(position, new RollbackEvidence(Long.toString(position), true), listener);
         }
-        return reported;
+        assertEquals(listener.reported.stream().anyMatch(position -> position <= logEnd), listener.isReplayed);
+        return listener.reported;
+    }
+
+    /** That of a separate sequencer. Each finding is its log position. */
+    private static final class Listener implements StopListener {
+        private final List<Long> reported = new ArrayList<>();
+        private final boolean canStore;
+        private boolean isReplayed;
+
+        Listener(final boolean canStore) {
+            this.canStore = canStore;
+        }
+
+        @Override
+        public boolean isProof(final RollbackEvidence evidence) {
+            return evidence.isAfterElection();
+        }
+
+        @Override
+        public boolean onRollback(final RollbackEvidence evidence) {
+            reported.add(Long.parseLong(evidence.finding()));
+            return canStore;
+        }
+
+        @Override
+        public void onRollbackReplayed() {
+            isReplayed = true;
+        }
+
+        @Override
+        public void onStopped(final int member, final StopReason reason, final String message, final Throwable cause) {
+            throw new AssertionError(message);
+        }
     }
 }

@@ -52,7 +52,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -112,7 +111,7 @@ public final class Sequencers {
             // Without syncs, power loss takes the end of the log, and the operator has accepted that.
             final boolean isSynced = configuration.get(Settings.SEQUENCER_DURABILITY) == Durability.DISK;
             final Listener listener =
-                    new Listener(components.listener(), guard, evidence -> isSynced && evidence.isAfterElection());
+                    new Listener(components.listener(), guard, false, isSynced);
             final SequencerCluster cluster =
                     components.add(SequencerCluster.launchRepairing(configs, repair(configuration), listener));
             for (final SequencerNode node : cluster.nodes()) {
@@ -262,9 +261,7 @@ public final class Sequencers {
                     repair(configuration),
                     joining.bootstrapObstacle(),
                     joining.topology(),
-                    // A sequencer that runs by itself may be created again beside its gateways, which raise its tokens.
-                    new Listener(
-                            components.listener(), guard, evidence -> joining.isHost() || evidence.isAfterElection())));
+                    new Listener(components.listener(), guard, joining.isHost(), true)));
             DriverFiles.watchOwn(aeronDirectory, launched::isRunning, components);
             guard.keepOriginal(components);
             guard.stopAtProof(components);
@@ -458,11 +455,17 @@ public final class Sequencers {
     }
 
     /** Passes on the nodes' progress, that a node has stopped, and the evidence of a rollback that is a proof. */
-    private record Listener(AssemblyListener listener, NodeGuard guard, Predicate<RollbackEvidence> isProof)
+    private record Listener(AssemblyListener listener, NodeGuard guard, boolean isHost, boolean stopsAtProof)
             implements StopListener {
+        /** A sequencer that runs by itself may be created again beside its gateways, which raise its tokens. */
+        @Override
+        public boolean isProof(final RollbackEvidence evidence) {
+            return isHost || evidence.isAfterElection();
+        }
+
         @Override
         public boolean onRollback(final RollbackEvidence evidence) {
-            return !isProof.test(evidence) || guard.onProof(evidence.finding());
+            return !stopsAtProof || guard.onProof(evidence.finding());
         }
 
         @Override

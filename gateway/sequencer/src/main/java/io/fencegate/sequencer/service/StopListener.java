@@ -43,6 +43,11 @@ public interface StopListener {
         // Progress is optional.
     }
 
+    /** Returns whether evidence proves a rollback. The result must be the same in a replay. */
+    default boolean isProof(final RollbackEvidence evidence) {
+        return true;
+    }
+
     /**
      * Reports the first proof that the sequencer was rolled back. The node applies no later entry until this returns.
      *
