@@ -110,8 +110,7 @@ public final class Sequencers {
                     configs(configuration, members, directory, aeronDirectory, keys, admission);
             // Without syncs, power loss takes the end of the log, and the operator has accepted that.
             final boolean isSynced = configuration.get(Settings.SEQUENCER_DURABILITY) == Durability.DISK;
-            final Listener listener =
-                    new Listener(components.listener(), guard, false, isSynced);
+            final Listener listener = new Listener(components.listener(), guard, false, isSynced);
             final SequencerCluster cluster =
                     components.add(SequencerCluster.launchRepairing(configs, repair(configuration), listener));
             for (final SequencerNode node : cluster.nodes()) {

@@ -15,7 +15,7 @@ final class SimulatedConsensus {
     private static final int NOBODY = -1;
 
     /** How often a vote request finds a follower that is still joining its leader, and so is still in its election. */
-    private static final int JOINING_PERCENT = 20;
+    private static final int JOINING_PERCENT = 50;
 
     private final MemberContext context;
     private final RaftLog log;

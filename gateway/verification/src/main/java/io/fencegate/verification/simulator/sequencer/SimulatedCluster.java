@@ -58,6 +58,7 @@ public final class SimulatedCluster {
     private int leader = NOBODY;
     private long leaderlessSinceNs;
     private int entriesAtElection;
+    private boolean respondsToAll;
     private int entriesKept = Integer.MAX_VALUE;
     private Consumer<byte[]> eavesdropper = message -> {};
     private Runnable proofListener = () -> {};
@@ -378,12 +379,17 @@ public final class SimulatedCluster {
         return true;
     }
 
+    /** Makes the leader respond to every entry of a commit, for a run that has only the faults of its script. */
+    public void respondToAll() {
+        respondsToAll = true;
+    }
+
     /**
      * A new leader does not respond to the entries that it replays. Runs without check-ins also lose the responses to all
      * but the last entry of one commit. Aeron does not: only a client that repeats every command tolerates that.
      */
     private boolean isResponseLost(final SimulatedNode node) {
-        return node.applied() < (settings.hasCheckIns() ? entriesAtElection : log.size());
+        return node.applied() < (settings.hasCheckIns() || respondsToAll ? entriesAtElection : log.size());
     }
 
     private void send(final Route route, final Egress egress) {

@@ -51,7 +51,10 @@ final class SimulatorFixture implements Fixture {
     private static final long GUESSED_SEAL = 0x5EA1_5EA1_5EA1_5EA1L;
     private static final int HANDLE_NEVER_GIVEN = Integer.MAX_VALUE;
     private static final long MILLI_NS = 1_000_000L;
-    private static final long PATIENCE_NS = 60_000 * MILLI_NS;
+
+    /** Longer than a lease with the default TTL of a scenario, 60 s, whose end a step may wait for. */
+    private static final long PATIENCE_NS = 120_000 * MILLI_NS;
+
     private static final long EVER_NS = 1_000_000_000 * MILLI_NS;
     private static final long CUT_NS = 12_000 * MILLI_NS;
     private static final CallTimes TIMES =
@@ -107,6 +110,7 @@ final class SimulatorFixture implements Fixture {
         final ClusterSettings settings =
                 new ClusterSettings(3, LeaseLimits.DEFAULT, keys, 20, 300 * MILLI_NS, 10_000 * MILLI_NS, 0);
         cluster = new SimulatedCluster(scheduler, network, settings, random.of("cluster"), counters, history);
+        cluster.respondToAll();
         gateway.start();
         if (scenario.hasAction(Action.Kind.ALL_LOST)) {
             awaitFirstTerm();
