@@ -104,10 +104,14 @@ final class NodeDirectories implements AutoCloseable {
         }
     }
 
-    /** The log has records and tickets, and the data directory above it may be one that everybody can read. */
+    /**
+     * The log has records and tickets, and the data directory above it may be one that everybody can read. Only the
+     * owner may change the mode, and a pod whose user has changed reaches its volume through the group.
+     */
     private static void closeToOtherUsers(final Path directory) throws IOException {
         final int mode = (int) Files.getAttribute(directory, "unix:mode");
-        if ((mode & MODE_OTHERS) != 0) {
+        final boolean isOwner = Files.getOwner(directory).equals(Files.getOwner(Path.of("/proc/self")));
+        if (isOwner && (mode & MODE_OTHERS) != 0) {
             Files.setAttribute(directory, "unix:mode", mode & ~MODE_OTHERS);
         }
     }

@@ -28,8 +28,8 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Example, on the first of three machines:",
-            "  $ fencegate sequencer create    # only once",
-            "  $ fencegate sequencer --node 0 --set sequencer.members=a:9000,b:9000,c:9000",
+            "  $ fencegate sequencer create --config fencegate.properties    # only once",
+            "  $ fencegate sequencer --node 0 --config fencegate.properties",
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, missing key,"
                     + " not enough shared memory, directory in use, or its log was lost, copied or rolled back; 3 no leader elected;"
