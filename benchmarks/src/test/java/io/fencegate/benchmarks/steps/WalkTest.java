@@ -44,7 +44,7 @@ class WalkTest {
     void aWrongVerdictEndsTheRun() {
         try (FenceWalk fences = new FenceWalk(RandomWalk.cycle(10))) {
             final Exception wrong = assertThrows(WrongResponseException.class, () -> fences.check(10));
-            assertEquals("wrong response: handle=10 verdict=UNKNOWN_RESOURCE", wrong.getMessage());
+            assertEquals("handle=10 verdict=UNKNOWN_RESOURCE", wrong.getMessage());
         }
     }
 }
