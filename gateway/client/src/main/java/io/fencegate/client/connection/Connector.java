@@ -78,6 +78,9 @@ final class Connector implements ClientSource {
     /** Null unless the hosts have reported that there is no gateway. */
     private GatewayWatch gatewayWatch;
 
+    /** Once a node has shown a gateway, another that knows none proves nothing. */
+    private boolean isGatewayRequired;
+
     Connector(final ConnectionString url, final Duration timeout, final boolean needsSequencer) {
         if (needsSequencer) {
             Libraries.checkClusterClient();
@@ -91,6 +94,7 @@ final class Connector implements ClientSource {
         this.directory = url.directory().orElseGet(() -> LocalEndpoints.defaultDirectory(System.getenv()));
         this.login = loginOf(url);
         this.isDiscovering = url.isGatewayDiscovered();
+        this.isGatewayRequired = url.hasGatewayParameter();
     }
 
     /** Retries until the timeout while the local server is not up, or a host does not resolve. */
@@ -239,6 +243,7 @@ final class Connector implements ClientSource {
         driverError = null;
         isReset = true;
         isDiscovering |= gatewayWatch != null;
+        isGatewayRequired |= gatewayWatch != null && gatewayWatch.hasFound();
         gatewayWatch = null;
     }
 
@@ -266,8 +271,8 @@ final class Connector implements ClientSource {
         }
         if (isDiscovering) {
             final Duration timeout = Duration.ofNanos(Math.min(timeoutNs, DISCOVERY_TIMEOUT.toNanos()));
-            gateway = GatewayDiscovery.find(sequencer, timeout, url.hasGatewayParameter())
-                    .orElse(null);
+            gateway =
+                    GatewayDiscovery.find(sequencer, timeout, isGatewayRequired).orElse(null);
             gatewayWatch = gateway == null ? new GatewayWatch(sequencer) : null;
             isDiscovering = false;
         }

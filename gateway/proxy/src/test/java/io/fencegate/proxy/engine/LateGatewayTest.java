@@ -10,6 +10,7 @@ import io.fencegate.client.connection.address.StatusReport;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.core.login.CredentialBook;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A connection that has discovered no gateway, when one registers later. The test serves the status reports. */
 @Tag("system")
 class LateGatewayTest {
+    private final AtomicInteger queries = new AtomicInteger();
     private volatile String report = report("", 0);
 
     @Test
@@ -46,6 +49,11 @@ class LateGatewayTest {
                 final String reason = lost.get(30, TimeUnit.SECONDS).getMessage();
                 assertTrue(reason.contains("has got a gateway"), reason);
                 unfenced.close();
+
+                // Another node may not know of the gateway.
+                report = report("", 0);
+                final int before = queries.get();
+                Await.until(() -> queries.get() >= before + 3);
                 assertThrows(
                         NotReachableException.class, () -> gate.mutex("other").tryAcquire(Duration.ZERO));
 
@@ -67,6 +75,7 @@ class LateGatewayTest {
         while (!status.isClosed()) {
             try (Socket client = status.accept()) {
                 client.getOutputStream().write(report.getBytes(StandardCharsets.US_ASCII));
+                queries.incrementAndGet();
             } catch (final IOException closed) {
                 // The client has gone, or the test has ended.
             }

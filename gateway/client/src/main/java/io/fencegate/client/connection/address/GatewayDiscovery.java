@@ -66,11 +66,15 @@ public final class GatewayDiscovery {
                                 && "0".equals(server.get("journals")));
     }
 
-    /** Returns whether a report shows that a gateway exists, whose address it may not know. */
+    /**
+     * Returns whether a report shows that a gateway exists, whose address it may not know. A node that still replays its
+     * log may count a journal that was forgotten later.
+     */
     static boolean showsGateway(final StatusReport report) {
         return !report.gateway().isEmpty()
                 || report.servers().stream()
                         .anyMatch(server -> "sequencer".equals(server.get("role"))
+                                && "READY".equals(server.get("state"))
                                 && !"0".equals(server.getOrDefault("journals", "0")));
     }
 

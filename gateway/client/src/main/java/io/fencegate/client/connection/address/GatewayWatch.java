@@ -25,6 +25,11 @@ public final class GatewayWatch {
         return hasFound;
     }
 
+    /** Returns whether a query has shown a gateway. */
+    public boolean hasFound() {
+        return hasFound;
+    }
+
     private void onReport(final StatusReport report) {
         if (GatewayDiscovery.showsGateway(report)) {
             hasFound = true;

@@ -79,6 +79,19 @@ class GatewayDiscoveryTest {
         assertThrows(NotReachableException.class, () -> GatewayDiscovery.find(nodes, Duration.ofHours(1), false));
     }
 
+    @Test
+    void onlyAReadyNodesJournalsShowAGateway() {
+        assertTrue(showsGateway("", "READY", "1"));
+        assertTrue(showsGateway("a:1/2", "STARTING", "0"));
+        assertFalse(showsGateway("", "STARTING", "1"));
+        assertFalse(showsGateway("", "READY", "0"));
+    }
+
+    private static boolean showsGateway(final String gateway, final String state, final String journals) {
+        final Map<String, String> node = Map.of("role", "sequencer", "state", state, "journals", journals);
+        return GatewayDiscovery.showsGateway(new StatusReport(Map.of("gateway", gateway), List.of(node)));
+    }
+
     /** Returns the address of a node that knows no gateway. */
     private String node(final String state, final int journals) throws IOException {
         final Map<String, String> fields =
