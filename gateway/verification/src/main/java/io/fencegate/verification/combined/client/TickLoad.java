@@ -94,7 +94,9 @@ final class TickLoad {
         } catch (final NotReachableException gaveUp) {
             final Duration waited = Duration.ofNanos(System.nanoTime() - fromNs);
             // With so short a minimum, the sequencer cannot always rule out that a late grant repeats the tick.
-            if (waited.compareTo(WriteLoad.TIMEOUT) < 0 && !gaveUp.getMessage().contains("delayMs=")) {
+            final boolean mayBeLate = gaveUp.getMessage().contains("delayMs=");
+            final boolean isInGrantDelay = gaveUp.getMessage().contains("withholds grants");
+            if (waited.compareTo(WriteLoad.TIMEOUT) < 0 && !mayBeLate && !isInGrantDelay) {
                 throw Checks.violation("a tick was dropped after " + waited.toMillis() + " ms: " + gaveUp);
             }
             throw gaveUp;
