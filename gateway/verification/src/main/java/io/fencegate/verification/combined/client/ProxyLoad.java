@@ -21,7 +21,7 @@ final class ProxyLoad {
 
     private static final int TTL_MS = 3_000;
     private static final int READ_COUNT = 50;
-    private static final Set<String> REFUSED = Set.of("STORAGE_FULL", "STALE_TOKEN", "LEASE_LOST");
+    private static final Set<String> REFUSED = Set.of("STORAGE_FULL", "STALE_TOKEN", "LEASE_LOST", "GRANTS_WITHHELD");
     private static final Set<String> UNANSWERED = Set.of("UNREACHABLE", "IN_DOUBT");
 
     private final LogModel model;
