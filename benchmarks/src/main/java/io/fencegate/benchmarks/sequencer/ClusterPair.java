@@ -14,22 +14,20 @@ import io.fencegate.benchmarks.peers.server.EchoService;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.cluster.NodeListener.Reason;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.config.ThreadingConfig;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.sequencer.FreePorts;
-import io.fencegate.sequencer.IdleMode;
-import io.fencegate.sequencer.NodeStorage;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.SequencerNode;
-import io.fencegate.sequencer.service.StopListener.StopReason;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
 
 /**
  * A sequencer and an {@link EchoService} cluster of as many nodes, in this process. Their clients share another media
@@ -71,13 +69,11 @@ final class ClusterPair implements AutoCloseable {
                     .sharedIdleStrategy(Idling.YIELD.strategy())
                     .dirDeleteOnShutdown(true));
             subject = SequencerCluster.launch(
-                    configs(nodes, directory.resolve("sequencer"), memory.resolve("sequencer")),
-                    yieldingBehind(subjectGate),
+                    configs(nodes, directory.resolve("sequencer"), memory.resolve("sequencer"), subjectGate),
                     this::onStopped);
             baseline = SequencerCluster.launchHosting(
-                    configs(nodes, directory.resolve("floor"), memory.resolve("floor")),
+                    configs(nodes, directory.resolve("floor"), memory.resolve("floor"), baselineGate),
                     baselineServices,
-                    yieldingBehind(baselineGate),
                     this::onStopped);
             if (!subject.awaitLeader(LEADER_TIMEOUT_MS) || !baseline.awaitLeader(LEADER_TIMEOUT_MS)) {
                 throw new WrongResponseException("no leader: nodes=" + nodes + " waitedMs=" + LEADER_TIMEOUT_MS);
@@ -122,18 +118,19 @@ final class ClusterPair implements AutoCloseable {
         return block;
     }
 
-    private static List<SequencerConfig> configs(final int nodes, final Path directory, final Path memory) {
+    private static List<SequencerConfig> configs(
+            final int nodes, final Path directory, final Path memory, final Gate gate) {
+        // The shipped mode has more threads, which share their work only under its own idle strategies.
+        final ThreadingConfig yielding = new ThreadingConfig(
+                IdlePolicy.YIELD, thread -> Thread::new, shipped -> gate.before(Idling.YIELD.strategy()));
         return SequencerConfig.embedded(
-                        FreePorts.find("localhost", nodes), directory, memory, SealKey.Source.of(SealKey.parse(KEY)))
+                        PortFinder.members("localhost", nodes),
+                        directory,
+                        memory,
+                        SealKey.Source.of(SealKey.parse(KEY)))
                 .stream()
-                .map(config -> config.withStorage(NodeStorage.of(config.directory(), config.aeronDirectory(), 0)))
-                // The shipped mode has more threads, which share their work only under its own idle strategies.
-                .map(config -> config.withIdleMode(IdleMode.YIELD))
+                .map(config -> config.withNode(node -> node.with(yielding)))
                 .toList();
-    }
-
-    private static UnaryOperator<IdleStrategy> yieldingBehind(final Gate gate) {
-        return shipped -> gate.before(Idling.YIELD.strategy());
     }
 
     /** Throws unless both clusters had a leader, and still have the same. */
@@ -176,7 +173,7 @@ final class ClusterPair implements AutoCloseable {
     }
 
     /** Called by the thread of a node that stopped. */
-    private void onStopped(final int member, final StopReason reason, final String fact, final Throwable cause) {
+    private void onStopped(final int member, final Reason reason, final String fact, final Throwable cause) {
         failure = "a node stopped: reason=" + reason + " fact=" + fact + " cause=" + cause;
     }
 

@@ -9,8 +9,8 @@ import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.address.LocalEndpoints;
-import io.fencegate.sequencer.FreePorts;
-import io.fencegate.sequencer.MemberEndpoints;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ class BurstSoakTest {
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     void everyWriteGetsItsResponse() throws Exception {
-        final MemberEndpoints ports = FreePorts.find("localhost", 1).get(0);
+        final MemberAddress ports = PortFinder.members("localhost", 1).get(0);
         final String requests = "localhost:" + ports.ingressPort();
         final String responses = "localhost:" + ports.consensusPort();
         final ExecutorService threads = Executors.newFixedThreadPool(WRITERS);

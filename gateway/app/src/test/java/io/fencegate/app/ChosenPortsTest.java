@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.replica.MemberConfig;
-import io.fencegate.sequencer.MemberEndpoints;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
@@ -36,7 +36,7 @@ class ChosenPortsTest {
             final List<Integer> members = ports(ready, "endpoint=localhost:");
             assertEquals(List.of(1, 3), List.of(nodes.size(), members.size()), ready);
 
-            nodes.forEach(first -> assertTaken(first, MemberEndpoints.PORTS));
+            nodes.forEach(first -> assertTaken(first, MemberAddress.PORTS));
             members.forEach(first -> assertTaken(first, MemberConfig.PORTS));
         }
     }

@@ -3,7 +3,7 @@ package io.fencegate.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.sequencer.FreePorts;
+import io.fencegate.cluster.config.PortFinder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ class DeletedMemoryTest {
         delete("fencegate-sequencer-*");
         assertLost(whole);
 
-        final String members = "--set=sequencer.members=localhost:" + FreePorts.inARow("localhost", 5);
+        final String members = "--set=sequencer.members=localhost:" + PortFinder.inARow("localhost", 5);
         final Spawned node = ready(start("sequencer", "--node=0", members));
         delete("fencegate-node0-*");
         assertLost(node);
@@ -98,7 +98,7 @@ class DeletedMemoryTest {
     @Test
     @Tag("full")
     void aMemberExitsAndRejoins() throws Exception {
-        final int port = FreePorts.inARow("localhost", 18);
+        final int port = PortFinder.inARow("localhost", 18);
         final String members =
                 "--set=gateway.members=localhost:%d,localhost:%d,localhost:%d".formatted(port, port + 6, port + 12);
         final String replicated = "--set=journal.durability=replicated";

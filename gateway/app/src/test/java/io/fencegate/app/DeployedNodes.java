@@ -8,8 +8,8 @@ import io.fencegate.app.process.ChildProcess;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.app.process.ServerProcess;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.sequencer.FreePorts;
-import io.fencegate.sequencer.MemberEndpoints;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,9 +49,9 @@ final class DeployedNodes implements AutoCloseable {
     /** Starts all three and waits until one of them leads. */
     static DeployedNodes start(final Path directory) throws IOException {
         final Path memory = Files.createDirectory(directory.resolve("memory"));
-        final int port = FreePorts.inARow("localhost", NODES * MemberEndpoints.PORTS);
+        final int port = PortFinder.inARow("localhost", NODES * MemberAddress.PORTS);
         final String members = IntStream.range(0, NODES)
-                .mapToObj(i -> "localhost:" + (port + i * MemberEndpoints.PORTS))
+                .mapToObj(i -> "localhost:" + (port + i * MemberAddress.PORTS))
                 .collect(Collectors.joining(","));
         final Path file = Files.write(
                 directory.resolve("sequencer.properties"),

@@ -16,9 +16,9 @@ import io.fencegate.client.lease.WatchListener;
 import io.fencegate.client.session.lease.LeaseEvent;
 import io.fencegate.client.session.lease.LeaseLoss;
 import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Ticket;
-import io.fencegate.sequencer.SequencerTimings;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -216,7 +216,7 @@ class DeployedSequencerTest {
         assertTrue(next.lease().token() > tokenHighest, next.lease()::toString);
         tokenHighest = next.lease().token();
         lines.add("failover processes=3 leader=" + loss + " heartbeatTimeoutMs="
-                + SequencerTimings.deployed().heartbeatTimeoutMs() + " nextGrantMs=" + tookMs);
+                + ClusterTimings.deployed().heartbeatTimeoutMs() + " nextGrantMs=" + tookMs);
         System.out.println(lines.get(lines.size() - 1));
     }
 

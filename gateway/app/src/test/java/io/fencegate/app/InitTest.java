@@ -6,9 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.assembly.role.MemberAddresses;
 import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.replica.MemberConfig;
-import io.fencegate.sequencer.FreePorts;
-import io.fencegate.sequencer.MemberEndpoints;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +42,7 @@ class InitTest {
 
     @BeforeEach
     void configure() throws IOException {
-        final int port = FreePorts.inARow("localhost", MemberEndpoints.PORTS);
+        final int port = PortFinder.inARow("localhost", MemberAddress.PORTS);
         for (final String name : List.of("root", "alice")) {
             final InProcess added = InProcess.run(
                     "credentials",

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.replica.MemberConfig;
-import io.fencegate.sequencer.FreePorts;
-import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +42,7 @@ class MetricsListenTest {
     void eachProcessReportsOnlyItsOwnServers() throws Exception {
         try (Spawned driver = ready(start("driver"));
                 Spawned gateway = ready(start("gateway", "--floor=0"));
-                Spawned node = start("sequencer", "--node=1", members("sequencer", MemberEndpoints.PORTS))) {
+                Spawned node = start("sequencer", "--node=1", members("sequencer", MemberAddress.PORTS))) {
             await(node, "/health/ready", "503 sequencer node1 WAITING");
             assertEquals("200 sequencer node1 WAITING", get(node, "/health/live"));
             assertEquals("200 driver READY", get(driver, "/health/ready"));
@@ -97,7 +97,7 @@ class MetricsListenTest {
     }
 
     private static String members(final String role, final int ports) {
-        final int first = FreePorts.inARow("localhost", 3 * ports);
+        final int first = PortFinder.inARow("localhost", 3 * ports);
         return IntStream.range(0, 3)
                 .mapToObj(node -> "localhost:" + (first + node * ports))
                 .collect(Collectors.joining(",", "--set=" + role + ".members=", ""));

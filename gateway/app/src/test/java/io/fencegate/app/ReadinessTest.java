@@ -7,11 +7,11 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.driver.SharedMemory;
+import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.NoOpService;
 import java.nio.file.Path;
@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,11 +38,12 @@ class ReadinessTest {
         final Path memory =
                 SharedMemory.of(Configuration.of(Settings.all(), List.of())).embeddedNodes(own);
         final List<SequencerConfig> configs =
-                SequencerConfig.embedded(FreePorts.find("localhost", 1), own, memory, SealKey.Source.of()).stream()
-                        .map(config -> config.withUpkeep(new UpkeepConfig(1 << 20, 1 << 20, 1000, 200, 2000)))
+                SequencerConfig.embedded(PortFinder.members("localhost", 1), own, memory, SealKey.Source.of()).stream()
+                        .map(config -> config.withNode(
+                                base -> base.with(new MaintenanceConfig(1 << 20, 1 << 20, 1000, 200, 2000))))
                         .toList();
-        try (SequencerCluster cluster = SequencerCluster.launchHosting(
-                configs, () -> service, UnaryOperator.identity(), (id, reason, fact, cause) -> stops.add(fact))) {
+        try (SequencerCluster cluster =
+                SequencerCluster.launchHosting(configs, () -> service, (id, reason, fact, cause) -> stops.add(fact))) {
             Await.until(() -> status().exitCode() == 0, () -> status().err());
 
             service.standStill();

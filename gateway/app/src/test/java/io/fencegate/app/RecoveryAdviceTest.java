@@ -8,14 +8,13 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.role.MemberAddresses;
 import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.checkin.CheckInState;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.registry.Stamp;
 import io.fencegate.replica.MemberConfig;
-import io.fencegate.sequencer.FreePorts;
-import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.MemoryTempDirFactory;
 import java.io.IOException;
@@ -319,13 +318,13 @@ class RecoveryAdviceTest {
         assertEquals(0, InProcess.run("keygen", path("seal.key")).exitCode());
         addSettings(
                 "seal.key.file=" + path("seal.key"),
-                "sequencer.members=localhost:" + FreePorts.inARow("localhost", MemberEndpoints.PORTS));
+                "sequencer.members=localhost:" + PortFinder.inARow("localhost", MemberAddress.PORTS));
         return ready(start("s", "sequencer --node 0"));
     }
 
     /** Returns the options of a gateway at new ports, to which later writes go. */
     private String ownPorts() {
-        final int port = FreePorts.inARow("localhost", 2);
+        final int port = PortFinder.inARow("localhost", 2);
         gatewayOption = " --gateway aeron:udp?endpoint=localhost:" + port + "|control=localhost:" + (port + 1);
         return " --set gateway.udp.requests=localhost:" + port + " --set gateway.udp.answers=localhost:" + (port + 1);
     }

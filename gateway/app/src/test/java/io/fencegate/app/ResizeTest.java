@@ -7,10 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.assembly.role.MemberAddresses;
 import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.replica.MemberConfig;
-import io.fencegate.sequencer.FreePorts;
-import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +59,7 @@ class ResizeTest {
 
     @BeforeEach
     void configure() throws IOException {
-        sequencerPort = FreePorts.inARow("localhost", MEMBERS_MAX * MemberEndpoints.PORTS);
+        sequencerPort = PortFinder.inARow("localhost", MEMBERS_MAX * MemberAddress.PORTS);
         addresses = MemberAddresses.free(MEMBERS_MAX);
         config = Files.write(
                 root.resolve("fencegate.properties"),
@@ -236,7 +235,7 @@ class ResizeTest {
     }
 
     private String node(final int index) {
-        return "localhost:" + (sequencerPort + index * MemberEndpoints.PORTS);
+        return "localhost:" + (sequencerPort + index * MemberAddress.PORTS);
     }
 
     private String nodes(final int size) {

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.FirewalledNetwork.Command;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.sequencer.FreePorts;
-import io.fencegate.sequencer.MemberEndpoints;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ class SequencerPortsTest {
 
     @Test
     void upListensOnTheConfiguredMembers() throws Exception {
-        final String member = "localhost:" + FreePorts.inARow("localhost", MemberEndpoints.PORTS);
+        final String member = "localhost:" + PortFinder.inARow("localhost", MemberAddress.PORTS);
         try (Spawned up =
                 Spawned.start(directory, "up", "--dir", directory.toString(), "--set", "sequencer.members=" + member)) {
             assertTrue(String.valueOf(up.line()).contains("client.sequencer.endpoints=0=" + member + " "), up.err());

@@ -10,9 +10,9 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.error.FencedException;
 import io.fencegate.client.log.ResourceInfo;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.Grant;
-import io.fencegate.sequencer.FreePorts;
-import io.fencegate.sequencer.MemberEndpoints;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,10 +74,10 @@ class SplitTest {
     }
 
     private String membersOfUp() throws IOException {
-        final int port = FreePorts.inARow("localhost", 3 * MemberEndpoints.PORTS);
+        final int port = PortFinder.inARow("localhost", 3 * MemberAddress.PORTS);
         final StringJoiner members = new StringJoiner(",", "sequencer.members=", "");
         for (int node = 0; Files.exists(system().resolve("sequencer/node" + node)); node++) {
-            members.add("localhost:" + (port + node * MemberEndpoints.PORTS));
+            members.add("localhost:" + (port + node * MemberAddress.PORTS));
         }
         return members.toString();
     }

@@ -16,12 +16,12 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Token;
 import io.fencegate.journal.Floor;
-import io.fencegate.sequencer.FreePorts;
-import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.Threading;
 import io.fencegate.transport.wakeup.Doorbell;
@@ -101,7 +101,7 @@ class WakeUpTest {
     }
 
     private FencedWriter writer(final String idle, final boolean isUdp) {
-        final MemberEndpoints ports = FreePorts.find("localhost", 1).get(0);
+        final MemberAddress ports = PortFinder.members("localhost", 1).get(0);
         final String requests = "localhost:" + ports.ingressPort();
         final String answers = "localhost:" + ports.consensusPort();
         final Map<String, String> settings =

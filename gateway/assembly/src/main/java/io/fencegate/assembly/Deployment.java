@@ -24,9 +24,9 @@ import io.fencegate.assembly.role.Sequencers;
 import io.fencegate.assembly.secret.Admissions;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.assembly.threads.Pinning;
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.journal.Floor;
-import io.fencegate.sequencer.login.Admission;
 import io.fencegate.storage.Gateway;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +85,7 @@ public final class Deployment {
         // 1. Validate the cores, and find the seal keys and logins.
         final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
         final SealKey.Source keys = sequencerKeys();
-        final Admission admission = Admissions.ofSequencer(configuration, listener);
+        final LoginConfig admission = Admissions.ofSequencer(configuration, listener);
 
         // 2. Start the nodes, each with its own media driver.
         final String ingress;
@@ -228,7 +228,7 @@ public final class Deployment {
 
     /** Starts the sequencer of {@code up}, and returns its ingress endpoints. */
     private String launchOwnSequencer(final SealKeyFile keys, final Floor floor, final String aeronDirectory) {
-        final Admission admission = Admissions.ofSequencer(configuration, listener);
+        final LoginConfig admission = Admissions.ofSequencer(configuration, listener);
         final Path state = DataDirectory.sequencer(directory);
         final Creation creation = new Creation(directory);
         if (floor.equals(Floor.NOTHING_LOST)) {

@@ -20,6 +20,7 @@ import io.fencegate.client.link.ClientDriverDirectories;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.cluster.driver.WakingDriver;
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.SealKey;
@@ -27,9 +28,7 @@ import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.journal.Floor;
 import io.fencegate.replica.MemberConfig;
-import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.sequencer.SequencerConfig;
-import io.fencegate.sequencer.login.Admission;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.transport.driver.server.ReservedPortBinder;
 import io.fencegate.transport.wakeup.LocalDriver;
@@ -61,7 +60,7 @@ public final class EmbeddedDeployment implements AutoCloseable {
     private final Path directory;
     private final Path aeronDirectory;
     private final Credentials credentials;
-    private final List<MemberEndpoints> nodes;
+    private final List<MemberAddress> nodes;
     private final EmbeddedSequencer sequencer;
     private final EmbeddedGateway gateway;
     private MediaDriver driver;
@@ -92,10 +91,10 @@ public final class EmbeddedDeployment implements AutoCloseable {
         final SealKey.Source keys = issuer.isExternal() ? SealKey.Source.of() : randomKey();
         try {
             final int gatewayPorts = gatewayCount == 1 ? SINGLE_GATEWAY_PORTS : 0;
-            final int first = ports.add(PortReservation.udp(HOST, gatewayPorts + nodeCount * MemberEndpoints.PORTS))
+            final int first = ports.add(PortReservation.udp(HOST, gatewayPorts + nodeCount * MemberAddress.PORTS))
                     .first();
             nodes = IntStream.range(0, nodeCount)
-                    .mapToObj(node -> MemberEndpoints.of(HOST, first + gatewayPorts + node * MemberEndpoints.PORTS))
+                    .mapToObj(node -> MemberAddress.of(HOST, first + gatewayPorts + node * MemberAddress.PORTS))
                     .toList();
             sequencer = new EmbeddedSequencer(nodeConfigs(configuration, keys), failures);
             gateway = gatewayCount == 1
@@ -149,7 +148,7 @@ public final class EmbeddedDeployment implements AutoCloseable {
     public LocalEndpoints endpoints() {
         return new LocalEndpoints(
                 aeronDirectory.toString(),
-                nodes.isEmpty() ? null : MemberEndpoints.ingressEndpoints(nodes),
+                nodes.isEmpty() ? null : MemberAddress.ingressEndpoints(nodes),
                 gateway.channel());
     }
 
@@ -181,7 +180,8 @@ public final class EmbeddedDeployment implements AutoCloseable {
 
     private List<SequencerConfig> nodeConfigs(final Configuration configuration, final SealKey.Source keys) {
         final Path state = DataDirectory.sequencer(directory);
-        final Admission admission = new Admission(Admission.SESSIONS_MAX_DEFAULT, credentials, Principal.ANONYMOUS);
+        final LoginConfig admission =
+                new LoginConfig(LoginConfig.SESSIONS_MAX_DEFAULT, credentials, Principal.ANONYMOUS);
         return Sequencers.configs(configuration, nodes, state, aeronDirectory, keys, admission);
     }
 

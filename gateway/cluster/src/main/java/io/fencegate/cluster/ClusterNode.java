@@ -97,7 +97,7 @@ public final class ClusterNode implements AutoCloseable {
         this.hosted = hosted;
         this.progress = hosted.progress();
         this.listener = listener;
-        this.errors = new NodeErrors(listener::describe, this::onError, this::onFailedSync);
+        this.errors = new NodeErrors(this::onError, this::onFailedSync);
         this.latency = new NodeLatency(config, errors);
     }
 

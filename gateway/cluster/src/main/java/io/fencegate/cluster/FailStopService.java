@@ -178,6 +178,14 @@ public final class FailStopService implements ClusteredService {
             // Aeron itself is ending the thread: the node is closing, or its consensus module has stopped.
             return (AgentTerminationException) cause;
         }
+        if (cause instanceof IncompatibleNodeException) {
+            listener.onStopped(
+                    memberId,
+                    NodeListener.Reason.CONFIGURATION,
+                    "member=" + memberId + ": " + cause.getMessage(),
+                    null);
+            return new AgentTerminationException(cause);
+        }
         listener.onStopped(
                 memberId,
                 NodeListener.Reason.SERVICE_FAILED,

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
@@ -30,25 +29,20 @@ final class NodeErrors implements ErrorHandler {
 
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
     private final AtomicLong count = new AtomicLong();
-    private final Function<Throwable, String> describer;
     private final Consumer<String> listener;
     private final Consumer<IOException> onFailedSync;
 
     /** For components that sync no files. */
-    NodeErrors(final Function<Throwable, String> describer, final Consumer<String> listener) {
-        this(describer, listener, failure -> listener.accept(describer.apply(failure)));
+    NodeErrors(final Consumer<String> listener) {
+        this(listener, failure -> listener.accept(failure.toString()));
     }
 
     /**
      * The listener receives one-line messages, on the thread where the error occurred. Aeron would carry on after a failed
      * sync, although the kernel may have dropped the data, so that goes to {@code onFailedSync}.
      */
-    NodeErrors(
-            final Function<Throwable, String> describer,
-            final Consumer<String> listener,
-            final Consumer<IOException> onFailedSync) {
+    NodeErrors(final Consumer<String> listener, final Consumer<IOException> onFailedSync) {
         this.onFailedSync = onFailedSync;
-        this.describer = describer;
         this.listener = listener;
     }
 
@@ -65,7 +59,7 @@ final class NodeErrors implements ErrorHandler {
             return;
         }
         count.incrementAndGet();
-        final String message = describer.apply(error);
+        final String message = error.toString();
         if (reported.size() < KINDS_MAX && reported.add(NUMBER.matcher(message).replaceAll("#"))) {
             listener.accept((error instanceof ConductorServiceTimeoutException ? PAUSED : CONTINUES) + message);
         }

@@ -7,7 +7,7 @@ package io.fencegate.cluster;
 public interface NodeListener {
     /** Why a node stopped. */
     enum Reason {
-        /** The node's settings conflict with the cluster's, or its directory belongs to another cluster. */
+        /** The node's settings or keys conflict with the cluster's, or its directory belongs to another cluster. */
         CONFIGURATION,
         /**
          * The node's directory was rolled back, or the others have purged log that it lacks. Close the node,
@@ -39,10 +39,5 @@ public interface NodeListener {
     /** Reports start-up progress or a non-fatal error in one line. */
     default void onProgress(final int memberId, final String message) {
         // Progress is optional.
-    }
-
-    /** {@return the text by which {@link #onProgress} reports a non-fatal error} */
-    default String describe(final Throwable error) {
-        return error.toString();
     }
 }

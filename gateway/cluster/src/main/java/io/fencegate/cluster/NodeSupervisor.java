@@ -175,10 +175,5 @@ public final class NodeSupervisor<R extends NodeSupervisor.Run> implements AutoC
                 listener.onProgress(member, message);
             }
         }
-
-        @Override
-        public String describe(final Throwable error) {
-            return listener.describe(error);
-        }
     }
 }

@@ -32,8 +32,8 @@ public final class PeerProbe implements AutoCloseable {
     /** Starts to listen on the stopped node's port. The listener receives non-fatal errors. */
     public PeerProbe(final NodeConfig config, final NodeListener listener) {
         final int memberId = config.memberId();
-        final ErrorHandler errors = new NodeErrors(
-                listener::describe, message -> listener.onProgress(memberId, "member " + memberId + " " + message));
+        final ErrorHandler errors =
+                new NodeErrors(message -> listener.onProgress(memberId, "member " + memberId + " " + message));
         // A driver and a client use neither the node's directories nor its authenticators.
         final NodeContexts contexts = new NodeContexts(config, null, null, errors);
         clock = contexts.clock();

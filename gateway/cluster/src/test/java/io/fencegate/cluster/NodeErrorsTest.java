@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Which errors of a running node are counted, and which are told. */
 class NodeErrorsTest {
     private final List<String> told = new ArrayList<>();
-    private final NodeErrors errors = new NodeErrors(Throwable::toString, told::add);
+    private final NodeErrors errors = new NodeErrors(told::add);
 
     @Test
     void eachIsCountedAndTheFirstOfItsKindIsTold() {

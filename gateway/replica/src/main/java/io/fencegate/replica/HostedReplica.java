@@ -128,8 +128,7 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
     @Override
     public void configure(final ConsensusModule.Context context) {
         final List<String> endpoints = node.consensusEndpoints();
-        final StaleLeaderFilter staleLeaders =
-                new StaleLeaderFilter(context, endpoints.size(), this::stepsDownAtLaterVote);
+        final StaleLeaderFilter staleLeaders = new StaleLeaderFilter(context, endpoints.size());
         // Aeron requires a UDP ingress, but only the member's own IPC session is admitted.
         context.ingressChannel("aeron:udp?term-length=64k|endpoint=localhost:0")
                 .isIpcIngressAllowed(true)

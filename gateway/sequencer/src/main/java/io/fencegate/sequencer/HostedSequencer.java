@@ -10,7 +10,6 @@ import io.fencegate.cluster.aeron.ConsensusSessions;
 import io.fencegate.cluster.aeron.SessionBindings;
 import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
 import io.fencegate.cluster.login.LoginAuthenticator;
-import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.cluster.login.RemovedPrincipals;
 import io.fencegate.cluster.login.SessionLimit;
 import io.fencegate.cluster.maintenance.ServiceProgress;
@@ -22,10 +21,9 @@ import io.fencegate.core.login.LoginPlace;
 import io.fencegate.sequencer.bootstrap.BootstrapPolicy;
 import io.fencegate.sequencer.bootstrap.BootstrapTracker;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
-import io.fencegate.sequencer.charter.LeaseSettings;
+import io.fencegate.sequencer.bootstrap.LeaseSettings;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
-import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.Retirement;
 import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.sequencer.service.StopListener;
@@ -33,7 +31,6 @@ import io.fencegate.transport.idle.ParkSignal;
 import io.fencegate.transport.idle.WakeSignal;
 import java.util.List;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 
 /** Presents the lease service, its login settings and its counters to a cluster node. */
 final class HostedSequencer implements HostedService, NodeSupervisor.Run, ConfirmedService.Host {
@@ -42,7 +39,6 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     private final SequencerConfig config;
     private final ClusteredService service;
     private final SequencerCounters counters;
-    private BootstrapPolicy policy = () -> "";
     private volatile ClusterNode node;
     private volatile ProofMark proofs;
 
@@ -58,25 +54,20 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
         counters.onGrantDelayWanted(config.leases().grantDelayMs());
         counters.onFeatureLevelOfHeard(config.leases().featureLevelMax());
         final CounterMirror mirror =
-                new CounterMirror(config.memberId(), config.load().sessionsMax(), counters);
+                new CounterMirror(config.node().memberId(), config.login().sessionsMax(), counters);
         final SequencerService service =
                 new SequencerService(config.bootstrapConfig(), config.leases().keyFile(), counters, mirror);
-        service.notices(notice -> listener.onProgress(config.memberId(), "member " + config.memberId() + " " + notice));
+        service.notices(notice -> listener.onProgress(
+                config.node().memberId(), "member " + config.node().memberId() + " " + notice));
         service.waiters(new WaiterWakeUps(config.aeronDirectory().toString()));
         final HostedSequencer hosted = new HostedSequencer(config, service, counters);
         service.proofs(found -> hosted.proofs.onEvidence(counters.positionApplied(), found, listener));
         return hosted;
     }
 
-    /** Sets {@link #bootstrapObstacle()}, before the launch. It may be a whole {@link BootstrapPolicy}. */
-    HostedSequencer withBootstrapObstacle(final Supplier<String> obstacle) {
-        policy = obstacle instanceof BootstrapPolicy given ? given : obstacle::get;
-        return this;
-    }
-
     @Override
     public String bootstrapObstacle() {
-        return policy.get();
+        return config.bootstrapPolicy().get();
     }
 
     SequencerCounters counters() {
@@ -109,21 +100,17 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
 
     @Override
     public AuthenticatorSupplier authenticators() {
-        final Admission admission = config.load().admission();
-        final LoginConfig login =
-                new LoginConfig(admission.sessionsMax(), admission.credentials(), admission.operator());
-        return () -> new LoginAuthenticator(LoginPlace.SEQUENCER, login, counters);
+        return () -> new LoginAuthenticator(LoginPlace.SEQUENCER, config.login(), counters);
     }
 
     @Override
     public void configure(final ConsensusModule.Context context) {
         proofs = new ProofMark(context.clusterDir().toPath(), node.log().end());
-        context.maxConcurrentSessions(config.load().sessionsMax() + SessionLimit.CONNECTING_MAX)
-                .isIpcIngressAllowed(config.members().size() == 1);
+        context.maxConcurrentSessions(config.login().sessionsMax() + SessionLimit.CONNECTING_MAX)
+                .isIpcIngressAllowed(config.node().members().size() == 1);
         if (confirms()) {
             final List<String> endpoints = node.consensusEndpoints();
-            final StaleLeaderFilter staleLeaders =
-                    new StaleLeaderFilter(context, endpoints.size(), this::stepsDownAtLaterVote);
+            final StaleLeaderFilter staleLeaders = new StaleLeaderFilter(context, endpoints.size());
             context.clusterTimeConsumerSupplier(consensus -> new Confirmations(
                     consensus, endpoints, staleLeaders, () -> false, quorum, node.newHandOver(), serviceSignal::wake));
             staleLeaders.install();
@@ -134,7 +121,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     }
 
     private LongConsumer guard(final ConsensusSessions sessions) {
-        final Credentials credentials = config.load().admission().credentials();
+        final Credentials credentials = config.login().credentials();
         return new SessionBindings(sessions, node::wakeDriver)
                 .andThen(new RemovedPrincipals(sessions, progress().principals(), credentials));
     }
@@ -201,7 +188,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
 
     @Override
     public int bootstrapValue() {
-        final long restoreDelayMs = policy.restoreDelayMs();
+        final long restoreDelayMs = config.bootstrapPolicy().restoreDelayMs();
         return Math.toIntExact(
                 restoreDelayMs == BootstrapPolicy.NO_RESTORE
                         ? config.leases().grantDelayMs()
@@ -212,7 +199,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     public void onBootstrapValueOfAll(final int value) {
         final int restoring = value & BootstrapTracker.RESTORING;
         final long delayMs = Math.min(value - restoring, LeaseSettings.GRANT_DELAY_MAX_MS);
-        policy.onRestoreDelayOfAll(restoring == 0 ? BootstrapPolicy.NO_RESTORE : delayMs);
+        config.bootstrapPolicy().onRestoreDelayOfAll(restoring == 0 ? BootstrapPolicy.NO_RESTORE : delayMs);
         counters.onGrantDelayWanted(delayMs | restoring);
     }
 
@@ -223,12 +210,12 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
 
     @Override
     public boolean isLoginRequired() {
-        return !config.load().admission().isAnonymous();
+        return !config.login().isAnonymous();
     }
 
     @Override
     public void onMaintenanceTick() {
-        config.load().admission().credentials().look();
+        config.login().credentials().look();
     }
 
     @Override
@@ -238,6 +225,6 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
 
     /** A cluster of one cannot lose a commit. */
     private boolean confirms() {
-        return config.members().size() > 1 && service instanceof SequencerService;
+        return config.node().members().size() > 1 && service instanceof SequencerService;
     }
 }

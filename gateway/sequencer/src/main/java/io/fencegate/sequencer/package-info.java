@@ -1,8 +1,2 @@
-/**
- * Public API: configures and runs the sequencer, the Raft cluster that grants leases and fencing tokens.
- * {@link io.fencegate.sequencer.SequencerNode} runs one member, and {@link io.fencegate.sequencer.SequencerCluster}
- * runs all members in one process.
- *
- * <p>Types and members marked "Internal" are not intended for applications.
- */
+/** Internal: configures and runs the sequencer, the Raft cluster that grants leases and fencing tokens. */
 package io.fencegate.sequencer;

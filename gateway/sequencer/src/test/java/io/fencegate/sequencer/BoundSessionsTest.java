@@ -9,6 +9,7 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.security.CredentialsSupplier;
 import io.fencegate.cluster.aeron.SessionCloseRequest;
+import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginChallenge;
@@ -33,7 +34,7 @@ class BoundSessionsTest {
             LoginVerifier.of(SECRET, new byte[LoginVerifier.SALT_LENGTH], LoginVerifier.ITERATIONS_MIN);
 
     /** No session expires during the test. */
-    private static final SequencerTimings TIMINGS = new SequencerTimings(50, 1000, 300, 2000, 600_000, 20);
+    private static final ClusterTimings TIMINGS = new ClusterTimings(50, 1000, 300, 2000, 600_000);
 
     private volatile CredentialBook book =
             CredentialBook.NONE.with(ALICE, VERIFIER).with(BOB, VERIFIER);

@@ -1,5 +1,6 @@
 package io.fencegate.sequencer;
 
+import io.fencegate.cluster.config.ClusterTimings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ final class Failover {
     }
 
     /** A leader was lost, and the next lease granted so much later. */
-    void tell(final String loss, final SequencerTimings timings, final long tookNs) {
+    void tell(final String loss, final ClusterTimings timings, final long tookNs) {
         final String line = "failover nodes=" + loss + " heartbeatTimeoutMs=" + timings.heartbeatTimeoutMs()
                 + " nextGrantMs=" + TimeUnit.NANOSECONDS.toMillis(tookNs);
         System.out.println(line);

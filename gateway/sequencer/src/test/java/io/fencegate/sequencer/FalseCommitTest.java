@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.ConsensusModule;
+import io.fencegate.cluster.config.ClusterTimings;
+import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.sequencer.TestClient.Response;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestNetwork;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ class FalseCommitTest {
     private static final byte[] GARBAGE = new byte[1200];
 
     /** Lets a follower restart before its leader gives up. */
-    private static final SequencerTimings LONG_TIMEOUT = new SequencerTimings(50, 5000, 300, 10_000, 10_000, 20);
+    private static final ClusterTimings LONG_TIMEOUT = new ClusterTimings(50, 5000, 300, 10_000, 10_000);
 
     @TempDir
     private Path directory;
@@ -186,9 +187,9 @@ class FalseCommitTest {
         assertEquals(before.token() + 1, after.token(), "an election would have raised the token's term");
     }
 
-    private void start(final SequencerTimings timings) {
+    private void start(final ClusterTimings timings) {
         network = TestNetwork.open();
-        final UpkeepConfig upkeep = new UpkeepConfig(64 << 20, 1 << 20, 1000, 3000, 1000);
+        final MaintenanceConfig upkeep = new MaintenanceConfig(64 << 20, 1 << 20, 1000, 3000, 1000);
         cluster = new SequencerTestCluster(directory, timings, upkeep, 1 << 30);
         cluster.startAll();
         client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());

@@ -3,13 +3,19 @@ package io.fencegate.sequencer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.NodeListener.Reason;
+import io.fencegate.cluster.config.ClusterTimings;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.config.StorageConfig;
+import io.fencegate.cluster.config.ThreadingConfig;
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
-import io.fencegate.sequencer.charter.LeaseSettings;
+import io.fencegate.sequencer.bootstrap.LeaseSettings;
 import io.fencegate.sequencer.counters.SequencerCounters;
-import io.fencegate.sequencer.service.StopListener.StopReason;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +41,7 @@ class FoundingClusterTest {
     @TempDir
     private Path directory;
 
-    private record Stop(int member, StopReason reason, String fact) {}
+    private record Stop(int member, Reason reason, String fact) {}
 
     private final Queue<Stop> stops = new ConcurrentLinkedQueue<>();
 
@@ -43,15 +49,15 @@ class FoundingClusterTest {
     void theNodeWhoseLimitsAreNotTheLeadersStopsAndSaysItsOwn() {
         final List<SequencerConfig> configs = configs(3);
         configs.forEach(config -> assertEquals(configs.get(0).bootstrapConfig(), config.bootstrapConfig()));
-        final List<SequencerConfig> mixed =
-                List.of(configs.get(0), configs.get(1), configs.get(2).withLimits(OTHERS));
+        final List<SequencerConfig> mixed = List.of(
+                configs.get(0), configs.get(1), configs.get(2).with(new LeaseSettings(OTHERS, SealKey.Source.of())));
         try (SequencerCluster cluster = SequencerCluster.launch(mixed, this::onStopped)) {
             assertTrue(cluster.awaitLeader(LEADER_TIMEOUT_MS));
             final boolean isOddOneFounder = cluster.nodes().get(2).counters().isFounded();
             Await.until(() -> stops.size() == (isOddOneFounder ? 2 : 1));
 
             for (final Stop stop : stops) {
-                assertEquals(StopReason.CONFIGURATION, stop.reason);
+                assertEquals(Reason.CONFIGURATION, stop.reason);
                 assertEquals(!isOddOneFounder, stop.member == 2, stop::toString);
                 final String own =
                         " leases=" + mixed.get(stop.member).leases().limits().leases() + " ";
@@ -70,9 +76,10 @@ class FoundingClusterTest {
             token = client.call(client.commands.acquire(ANN, 1, 60_000, 0, "orders"), 1)
                     .token();
         }
-        try (SequencerCluster cluster = SequencerCluster.launch(List.of(config.withLimits(OTHERS)), this::onStopped)) {
+        try (SequencerCluster cluster = SequencerCluster.launch(
+                List.of(config.with(new LeaseSettings(OTHERS, SealKey.Source.of()))), this::onStopped)) {
             Await.until(() -> !stops.isEmpty());
-            assertEquals(StopReason.CONFIGURATION, stops.remove().reason);
+            assertEquals(Reason.CONFIGURATION, stops.remove().reason);
             assertEquals(0, cluster.nodes().get(0).counters().leases());
         }
         try (SequencerCluster cluster = SequencerCluster.launch(List.of(config), this::onStopped);
@@ -145,21 +152,22 @@ class FoundingClusterTest {
         }
     }
 
-    private void onStopped(final int member, final StopReason reason, final String fact, final Throwable cause) {
+    private void onStopped(final int member, final Reason reason, final String fact, final Throwable cause) {
         stops.add(new Stop(member, reason, fact));
     }
 
     private List<SequencerConfig> configs(final int size) {
-        final List<MemberEndpoints> members = FreePorts.find("localhost", size);
+        final List<MemberAddress> members = PortFinder.members("localhost", size);
         return IntStream.range(0, size)
-                .mapToObj(i -> new SequencerConfig(
-                        i,
-                        members,
-                        NodeStorage.of(directory.resolve("node" + i), directory.resolve("aeron" + i), 0),
-                        new SequencerTimings(50, 1000, 300, 2000, 5000, 20),
-                        new SequencerConfig.Load(IdleMode.SLEEP, 20),
-                        new LeaseSettings(LeaseLimits.DEFAULT, SealKey.Source.of()),
-                        UpkeepConfig.DEFAULT))
+                .mapToObj(i -> SequencerConfig.of(
+                                i,
+                                members,
+                                StorageConfig.of(directory.resolve("node" + i), directory.resolve("aeron" + i), 0),
+                                new ClusterTimings(50, 1000, 300, 2000, 5000),
+                                SealKey.Source.of())
+                        .withNode(node -> node.with(ThreadingConfig.of(IdlePolicy.SLEEP)))
+                        .with(LoginConfig.anonymous(20))
+                        .withTickMs(20))
                 .toList();
     }
 }

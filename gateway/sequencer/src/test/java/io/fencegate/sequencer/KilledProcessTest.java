@@ -3,11 +3,15 @@ package io.fencegate.sequencer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.config.ClusterTimings;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.config.StorageConfig;
+import io.fencegate.cluster.config.ThreadingConfig;
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.TestClient.Response;
-import io.fencegate.sequencer.charter.LeaseSettings;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,11 +34,11 @@ class KilledProcessTest {
 
     @Test
     void aNodeStartsRightAfterItsProcessWasKilledAndKnowsItsLeases() throws IOException, InterruptedException {
-        final MemberEndpoints member = FreePorts.find("localhost", 1).get(0);
+        final MemberAddress member = PortFinder.members("localhost", 1).get(0);
         final Queue<String> stops = new ConcurrentLinkedQueue<>();
         final Process process = start(member);
         try (TestClient client =
-                new TestClient(directory.resolve("client"), MemberEndpoints.ingressEndpoints(List.of(member)))) {
+                new TestClient(directory.resolve("client"), MemberAddress.ingressEndpoints(List.of(member)))) {
             final Response before = client.call(client.commands.acquire(ANN, 1, 60_000, 0, "orders"), 1);
             assertEquals("Granted", before.kind(), () -> output());
 
@@ -58,7 +62,7 @@ class KilledProcessTest {
 
     /** The process that will be killed. */
     public static void main(final String[] args) throws IOException {
-        final MemberEndpoints member = new MemberEndpoints(
+        final MemberAddress member = new MemberAddress(
                 "localhost",
                 Integer.parseInt(args[1]),
                 Integer.parseInt(args[2]),
@@ -74,7 +78,7 @@ class KilledProcessTest {
         }
     }
 
-    private Process start(final MemberEndpoints member) throws IOException {
+    private Process start(final MemberAddress member) throws IOException {
         final List<String> command = Jvm.command(KilledProcessTest.class, "-Xmx256m");
         command.addAll(List.of(
                 directory.toString(),
@@ -98,14 +102,14 @@ class KilledProcessTest {
     }
 
     /** Synced, as it is deployed. */
-    private static SequencerConfig config(final Path directory, final MemberEndpoints member) {
-        return new SequencerConfig(
-                0,
-                List.of(member),
-                NodeStorage.of(directory.resolve("node"), directory.resolve("aeron"), 1),
-                SequencerTimings.embedded(),
-                new SequencerConfig.Load(IdleMode.SLEEP, 10),
-                new LeaseSettings(LeaseLimits.DEFAULT, SealKey.Source.of()),
-                UpkeepConfig.DEFAULT);
+    private static SequencerConfig config(final Path directory, final MemberAddress member) {
+        return SequencerConfig.of(
+                        0,
+                        List.of(member),
+                        StorageConfig.of(directory.resolve("node"), directory.resolve("aeron"), 1),
+                        ClusterTimings.embedded(),
+                        SealKey.Source.of())
+                .withNode(node -> node.with(ThreadingConfig.of(IdlePolicy.SLEEP)))
+                .with(LoginConfig.anonymous(10));
     }
 }

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.NodeStateFile;
+import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.core.grant.Token;
 import io.fencegate.sequencer.TestClient.Response;
-import io.fencegate.sequencer.upkeep.Readiness;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestNetwork;
 import java.io.File;
@@ -38,7 +38,7 @@ class LaterVoteTest {
 
     @BeforeEach
     void create(@TempDir final Path directory) {
-        cluster = new SequencerTestCluster(directory, UpkeepConfig.DEFAULT, 1 << 30);
+        cluster = new SequencerTestCluster(directory, MaintenanceConfig.DEFAULT, 1 << 30);
         client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());
     }
 
@@ -96,7 +96,7 @@ class LaterVoteTest {
             five.start(voter);
             Thread.sleep(REFUSED_MS);
 
-            assertNotEquals(Readiness.READY, five.member(voter).readiness());
+            assertNotEquals(NodeState.READY, five.member(voter).readiness());
             network.heal();
             Await.until(() -> five.member(voter).leadershipTerm() > LATER_TERM);
         }

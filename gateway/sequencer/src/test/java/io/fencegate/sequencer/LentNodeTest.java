@@ -3,6 +3,7 @@ package io.fencegate.sequencer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.testsupport.Await;
 import io.fencegate.transport.driver.AgentLoan;
@@ -31,7 +32,7 @@ class LentNodeTest {
 
     @BeforeEach
     void start(@TempDir final Path directory) {
-        cluster = new SequencerTestCluster(1, directory, IdleMode.WAKE);
+        cluster = new SequencerTestCluster(1, directory, IdlePolicy.WAKE);
         client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());
         final AgentLoan loan = LocalDriver.find(cluster.aeronDirectory(0).toString())
                 .flatMap(LocalDriver::pollerLoan)

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.sequencer.TestClient.Response;
-import io.fencegate.sequencer.upkeep.Readiness;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import java.io.File;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LogBudgetClusterTest {
     private static final long ANN = 0xA000_0000_0000_0001L;
     private static final long BUDGET = 1 << 20;
-    private static final UpkeepConfig UPKEEP = new UpkeepConfig(256 << 10, 1 << 20, 1000, 3000, 1000);
+    private static final MaintenanceConfig UPKEEP = new MaintenanceConfig(256 << 10, 1 << 20, 1000, 3000, 1000);
     private static final byte[] GARBAGE = new byte[1200];
     private static final int DOWN = 2;
 
@@ -74,12 +74,11 @@ class LogBudgetClusterTest {
 
         final List<SequencerConfig> configs =
                 IntStream.range(0, 3).mapToObj(cluster::config).toList();
-        try (SequencerCluster all =
-                SequencerCluster.launchRepairing(configs, new SelfRepair(BUDGET, driver -> {}), cluster.listener())) {
+        try (SequencerCluster all = SequencerCluster.launch(configs, cluster.listener())) {
             cluster.awaitNotice("moved its Raft directory");
             final SequencerNode node = all.nodes().get(DOWN);
             Await.until(
-                    () -> node.readiness() == Readiness.READY && node.counters().leases() == 1);
+                    () -> node.readiness() == NodeState.READY && node.counters().leases() == 1);
         }
     }
 

@@ -3,6 +3,7 @@ package io.fencegate.sequencer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.core.grant.Token;
 import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.testsupport.Await;
@@ -54,7 +55,7 @@ class LostLeaderTest {
     /** Its followers hear the end of its log, and do not wait until it is late with a heartbeat. */
     @Test
     void aLeaderThatEndsInGoodOrderIsReplacedAtOnce() {
-        final SequencerTimings patient = new SequencerTimings(50, 20_000, 300, 40_000, 5000, 20);
+        final ClusterTimings patient = new ClusterTimings(50, 20_000, 300, 40_000, 5000);
         try (SequencerTestCluster three = new SequencerTestCluster(3, directory, patient);
                 TestClient outside = new TestClient(directory.resolve("client"), three.ingressEndpoints())) {
             cluster = three;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
+import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.counters.SequencerCountersDescriptor;
-import io.fencegate.sequencer.upkeep.Readiness;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,12 +128,12 @@ class MaintenanceClusterTest {
             IoUtil.delete(cluster.config(1).directory().toFile(), false);
 
             cluster.start(1);
-            Await.until(() -> cluster.member(1).readiness() == Readiness.SEEDING
+            Await.until(() -> cluster.member(1).readiness() == NodeState.SEEDING
                     && !cluster.member(2).isLeader());
             final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(1500);
             Await.until(() -> {
                 assertTrue(IntStream.of(1, 2).noneMatch(i -> cluster.member(i).isLeader()));
-                assertEquals(Readiness.SEEDING, cluster.member(1).readiness());
+                assertEquals(NodeState.SEEDING, cluster.member(1).readiness());
                 return System.nanoTime() - endNs > 0;
             });
 
@@ -236,7 +236,7 @@ class MaintenanceClusterTest {
                 SequencerNode.launch(config, (id, reason, why, cause) -> stops.add(reason + " " + why))) {
             Await.until(() -> !stops.isEmpty());
             assertTrue(
-                    stops.peek().matches("CONFIGURATION member " + config.memberId() + " " + fact + ".*"),
+                    stops.peek().matches("CONFIGURATION member " + config.node().memberId() + " " + fact + ".*"),
                     stops::toString);
             assertTrue(node.leadershipTerm() < 0);
         }
@@ -289,8 +289,8 @@ class MaintenanceClusterTest {
         return node.counters().refusals(LeaseVerdict.MALFORMED);
     }
 
-    private static UpkeepConfig upkeep(final long snapshotLength) {
-        return new UpkeepConfig(snapshotLength, 1 << 20, 1000, 3000, 1000);
+    private static MaintenanceConfig upkeep(final long snapshotLength) {
+        return new MaintenanceConfig(snapshotLength, 1 << 20, 1000, 3000, 1000);
     }
 
     private static Response acquire(final TestClient client, final long clientId, final long id, final String name) {

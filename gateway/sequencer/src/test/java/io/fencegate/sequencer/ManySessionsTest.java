@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.exceptions.AeronException;
+import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +21,7 @@ class ManySessionsTest {
     private static final int SESSIONS = 200;
 
     /** No session expires during the test. */
-    private static final SequencerTimings TIMINGS = new SequencerTimings(50, 300, 150, 4000, 600_000, 20);
+    private static final ClusterTimings TIMINGS = new ClusterTimings(50, 300, 150, 4000, 600_000);
 
     @Test
     void theNextLeaderKeepsItsTermAndGrants(@TempDir final Path directory) {

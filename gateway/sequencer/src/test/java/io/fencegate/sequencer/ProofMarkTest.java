@@ -110,7 +110,7 @@ class ProofMarkTest {
         }
 
         @Override
-        public void onStopped(final int member, final StopReason reason, final String message, final Throwable cause) {
+        public void onStopped(final int member, final Reason reason, final String message, final Throwable cause) {
             throw new AssertionError(message);
         }
     }

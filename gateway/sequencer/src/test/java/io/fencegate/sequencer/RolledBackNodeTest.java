@@ -3,8 +3,8 @@ package io.fencegate.sequencer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.fencegate.sequencer.upkeep.Readiness;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
+import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RolledBackNodeTest {
     private static final long ANN = 0xA000_0000_0000_0001L;
     private static final long BUDGET = 64 << 20;
-    private static final UpkeepConfig UPKEEP = new UpkeepConfig(1 << 20, 1 << 20, 1000, 3000, 1000);
+    private static final MaintenanceConfig UPKEEP = new MaintenanceConfig(1 << 20, 1 << 20, 1000, 3000, 1000);
     private static final String ROLLED_BACK = " has a directory that was rolled back to an earlier state; ";
     private static final String KEEPS = ROLLED_BACK + "it keeps its Raft directory unchanged until it sees a majority"
             + " run without it: start the other nodes. If they are rolled back too, see \"Rebuild the sequencer\"";
@@ -62,7 +62,7 @@ class RolledBackNodeTest {
         cluster.start(0);
         cluster.start(2);
         cluster.awaitNotice("member 0" + KEEPS);
-        assertEquals(Readiness.WAITING, cluster.member(2).readiness());
+        assertEquals(NodeState.WAITING, cluster.member(2).readiness());
 
         cluster.start(1);
         cluster.awaitNotice("member 0" + ROLLED_BACK + "moved its Raft directory");
@@ -78,11 +78,10 @@ class RolledBackNodeTest {
         rollBack(0, 1);
         final List<SequencerConfig> configs =
                 IntStream.range(0, 3).mapToObj(cluster::config).toList();
-        try (SequencerCluster all =
-                SequencerCluster.launchRepairing(configs, new SelfRepair(BUDGET, driver -> {}), cluster.listener())) {
+        try (SequencerCluster all = SequencerCluster.launch(configs, cluster.listener())) {
             cluster.awaitNotice("member 0" + KEEPS);
             cluster.awaitNotice("member 1" + KEEPS);
-            assertEquals(Readiness.WAITING, all.nodes().get(2).readiness());
+            assertEquals(NodeState.WAITING, all.nodes().get(2).readiness());
         }
         assertNothingIsSetAside();
     }
@@ -99,7 +98,7 @@ class RolledBackNodeTest {
 
         cluster.awaitNotice("member 0" + KEEPS);
         cluster.awaitNotice("member 1" + KEEPS);
-        assertEquals(Readiness.WAITING, cluster.member(2).readiness());
+        assertEquals(NodeState.WAITING, cluster.member(2).readiness());
         assertNothingIsSetAside();
     }
 

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.DirectoryInUseException;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.config.ThreadingConfig;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.TestClient.Response;
 import io.fencegate.sequencer.service.StopListener;
@@ -37,13 +41,13 @@ class SequencerClusterTest {
         final Path home = directory.resolve("cluster");
         final Path clientDirectory = directory.resolve("client");
         final Response before;
-        try (SequencerCluster cluster = SequencerCluster.launch(3, home, SealKey.Source.of(), listener)) {
+        try (SequencerCluster cluster = launch(3, home)) {
             assertTrue(cluster.awaitLeader(LEADER_TIMEOUT_MS));
             try (TestClient client = new TestClient(clientDirectory, cluster.ingressEndpoints())) {
                 before = client.call(client.commands.acquire(ANN, 1, 60_000, 0, "orders"), 1);
             }
         }
-        try (SequencerCluster cluster = SequencerCluster.launch(3, home, SealKey.Source.of(), listener);
+        try (SequencerCluster cluster = launch(3, home);
                 TestClient client = new TestClient(clientDirectory, cluster.ingressEndpoints())) {
             assertTrue(cluster.awaitLeader(LEADER_TIMEOUT_MS));
             assertEquals(
@@ -56,13 +60,12 @@ class SequencerClusterTest {
 
     @Test
     void aSecondClusterInTheSameDirectoryIsRefusedAndTheFirstServesOn() {
-        try (SequencerCluster cluster = SequencerCluster.launch(1, directory, SealKey.Source.of(), listener)) {
+        try (SequencerCluster cluster = launch(1, directory.resolve("cluster"))) {
             assertTrue(cluster.awaitLeader(LEADER_TIMEOUT_MS));
 
             assertThrows(
-                    SequencerInUseException.class,
-                    () -> SequencerCluster.launch(1, directory, SealKey.Source.of(), listener)
-                            .close());
+                    DirectoryInUseException.class,
+                    () -> launch(1, directory.resolve("cluster")).close());
 
             assertTrue(cluster.nodes().get(0).isLeader());
         }
@@ -72,7 +75,7 @@ class SequencerClusterTest {
     @Test
     void everyThreadOfEveryNodeIdlesAsTheCallerWants() {
         final List<SequencerConfig> configs = SequencerConfig.embedded(
-                FreePorts.find("localhost", 1),
+                PortFinder.members("localhost", 1),
                 directory.resolve("cluster"),
                 directory.resolve("memory"),
                 SealKey.Source.of());
@@ -94,10 +97,21 @@ class SequencerClusterTest {
                 shipped.reset();
             }
         };
-        try (SequencerCluster cluster = SequencerCluster.launch(configs, idling, listener)) {
+        try (SequencerCluster cluster = SequencerCluster.launch(
+                List.of(configs.getFirst()
+                        .withNode(node ->
+                                node.with(new ThreadingConfig(IdlePolicy.WAKE, thread -> Thread::new, idling)))),
+                listener)) {
             assertTrue(cluster.awaitLeader(LEADER_TIMEOUT_MS));
             Await.until(() -> threads.size() == 4 && cluster.nodes().get(0).leadershipTerm() >= 0);
         }
         assertTrue(stops.isEmpty(), stops::toString);
+    }
+
+    private SequencerCluster launch(final int size, final Path home) {
+        return SequencerCluster.launch(
+                SequencerConfig.embedded(
+                        PortFinder.members("localhost", size), home, directory.resolve("memory"), SealKey.Source.of()),
+                listener);
     }
 }

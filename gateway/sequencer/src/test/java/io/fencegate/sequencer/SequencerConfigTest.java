@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.SealKey;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,26 +22,24 @@ class SequencerConfigTest {
 
     @Test
     void membersReadAsAeronWritesThem() {
-        final List<MemberEndpoints> members =
-                List.of(MemberEndpoints.of("a", 9000), new MemberEndpoints("b", 1, 2, 3, 4, 5));
+        final List<MemberAddress> members = List.of(MemberAddress.of("a", 9000), new MemberAddress("b", 1, 2, 3, 4, 5));
 
-        assertEquals("0=a:9000,1=b:1", MemberEndpoints.ingressEndpoints(members));
+        assertEquals("0=a:9000,1=b:1", MemberAddress.ingressEndpoints(members));
         assertEquals(
-                "0,a:9000,a:9001,a:9002,a:9003,a:9004|1,b:1,b:2,b:3,b:4,b:5",
-                MemberAddress.clusterMembers(MemberEndpoints.addresses(members)));
+                "0,a:9000,a:9001,a:9002,a:9003,a:9004|1,b:1,b:2,b:3,b:4,b:5", MemberAddress.clusterMembers(members));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "a b", "a,b", "a|b", "a=b", "a?b", "ä"})
     void aHostThatWouldBendTheChannelIsRefused(final String host) {
-        assertThrows(IllegalArgumentException.class, () -> MemberEndpoints.of(host, 9000));
+        assertThrows(IllegalArgumentException.class, () -> MemberAddress.of(host, 9000));
     }
 
     @Test
     void portsAreInRangeAndServeOnePurposeEach() {
-        assertThrows(IllegalArgumentException.class, () -> MemberEndpoints.of("a", 0));
-        assertThrows(IllegalArgumentException.class, () -> MemberEndpoints.of("a", 65_532));
-        assertThrows(IllegalArgumentException.class, () -> new MemberEndpoints("a", 1, 2, 3, 4, 1));
+        assertThrows(IllegalArgumentException.class, () -> MemberAddress.of("a", 0));
+        assertThrows(IllegalArgumentException.class, () -> MemberAddress.of("a", 65_532));
+        assertThrows(IllegalArgumentException.class, () -> new MemberAddress("a", 1, 2, 3, 4, 1));
     }
 
     @ParameterizedTest
@@ -50,18 +50,18 @@ class SequencerConfigTest {
 
     @Test
     void aMemberIsOneOfTheMembers() {
-        assertEquals(2, deployed(2, 3).memberId());
+        assertEquals(2, deployed(2, 3).node().memberId());
         assertThrows(IllegalArgumentException.class, () -> deployed(3, 3));
         assertThrows(IllegalArgumentException.class, () -> deployed(-1, 3));
     }
 
     @Test
     void whatIsDeployedIsSyncedAndWhatIsEmbeddedIsNot() {
-        assertEquals(1, deployed(0, 3).storage().fileSyncLevel());
+        assertEquals(1, deployed(0, 3).node().storage().fileSyncLevel());
         final List<SequencerConfig> embedded =
                 SequencerConfig.embedded(members(3), DIRECTORY, AERON_DIRECTORY, SealKey.Source.of());
         assertEquals(3, embedded.size());
-        assertTrue(embedded.stream().allMatch(config -> config.storage().fileSyncLevel() == 0));
+        assertTrue(embedded.stream().allMatch(config -> config.node().storage().fileSyncLevel() == 0));
         assertEquals(
                 3, embedded.stream().map(SequencerConfig::directory).distinct().count());
         assertEquals(
@@ -85,15 +85,15 @@ class SequencerConfigTest {
 
     @Test
     void timesStandInRelation() {
-        assertThrows(IllegalArgumentException.class, () -> new SequencerTimings(100, 199, 500, 4000, 10_000, 100));
-        assertThrows(IllegalArgumentException.class, () -> new SequencerTimings(100, 2000, 500, 3999, 10_000, 100));
-        assertThrows(IllegalArgumentException.class, () -> new SequencerTimings(100, 2000, 500, 4000, 10_000, 9));
-        assertThrows(IllegalArgumentException.class, () -> new SequencerTimings(100, 2000, 500, 4000, 10_000, 1001));
+        assertThrows(IllegalArgumentException.class, () -> new ClusterTimings(100, 199, 500, 4000, 10_000));
+        assertThrows(IllegalArgumentException.class, () -> new ClusterTimings(100, 2000, 500, 3999, 10_000));
+        assertThrows(IllegalArgumentException.class, () -> deployed(0, 1).withTickMs(9));
+        assertThrows(IllegalArgumentException.class, () -> deployed(0, 1).withTickMs(1001));
     }
 
     @Test
     void freePortsAreAllDifferent() {
-        final List<MemberEndpoints> found = FreePorts.find("localhost", 3);
+        final List<MemberAddress> found = PortFinder.members("localhost", 3);
 
         final long ports = found.stream()
                 .flatMapToInt(m ->
@@ -107,9 +107,9 @@ class SequencerConfigTest {
         return SequencerConfig.deployed(memberId, members(members), DIRECTORY, AERON_DIRECTORY, SealKey.Source.of());
     }
 
-    private static List<MemberEndpoints> members(final int count) {
+    private static List<MemberAddress> members(final int count) {
         return IntStream.range(0, count)
-                .mapToObj(i -> MemberEndpoints.of("localhost", 9000 + 10 * i))
+                .mapToObj(i -> MemberAddress.of("localhost", 9000 + 10 * i))
                 .toList();
     }
 }

@@ -7,17 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.service.ClientSession;
+import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.logbuffer.Header;
 import io.fencegate.cluster.ClusterNode;
+import io.fencegate.cluster.DirectoryInUseException;
+import io.fencegate.cluster.config.ClusterTimings;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.config.StorageConfig;
+import io.fencegate.cluster.config.ThreadingConfig;
+import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.cluster.login.LoginConfig;
+import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.core.lease.command.LeaseLimits;
-import io.fencegate.sequencer.charter.LeaseSettings;
-import io.fencegate.sequencer.counters.SequencerCounters;
-import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.service.StopListener;
-import io.fencegate.sequencer.upkeep.Readiness;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.NoOpService;
 import java.io.IOException;
@@ -29,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Tag;
@@ -43,14 +48,12 @@ class SequencerNodeTest {
     private Path directory;
 
     private final ConcurrentLinkedQueue<String> stops = new ConcurrentLinkedQueue<>();
-    private final SequencerCounters counters = new SequencerCounters();
     private final StopListener listener = (memberId, reason, fact, cause) -> stops.add(reason + " " + fact);
 
     @Test
     void aNodeAloneLeadsAndLeavesNothingBehindButItsDirectory() throws IOException {
         final SequencerConfig config = config();
-        try (SequencerNode node =
-                SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)) {
+        try (SequencerNode node = launch(config, new NoOpService())) {
             Await.until(node::isLeader);
             assertEquals(0, node.errors());
         }
@@ -73,14 +76,12 @@ class SequencerNodeTest {
     @Test
     void aSecondNodeOnTheSameDirectoryIsRefusedAndDoesNotHurtTheFirst() {
         final SequencerConfig config = config();
-        try (SequencerNode node =
-                SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)) {
+        try (SequencerNode node = launch(config, new NoOpService())) {
             Await.until(node::isLeader);
 
             assertThrows(
-                    SequencerInUseException.class,
-                    () -> SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)
-                            .close());
+                    DirectoryInUseException.class,
+                    () -> launch(config, new NoOpService()).close());
 
             assertTrue(node.isLeader());
         }
@@ -89,22 +90,14 @@ class SequencerNodeTest {
     @Test
     void anAeronDirectoryOfALivingDriverIsRefused() {
         final SequencerConfig config = config();
-        final SequencerConfig thief = new SequencerConfig(
-                0,
-                FreePorts.find("localhost", 1),
-                NodeStorage.of(directory.resolve("thief"), config.aeronDirectory(), 0),
-                config.timings(),
-                config.load(),
-                config.leases(),
-                config.upkeep());
-        try (SequencerNode node =
-                SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)) {
+        final SequencerConfig thief = config().withNode(
+                        base -> base.with(StorageConfig.of(directory.resolve("thief"), config.aeronDirectory(), 0)));
+        try (SequencerNode node = launch(config, new NoOpService())) {
             Await.until(node::isLeader);
 
             assertThrows(
-                    SequencerInUseException.class,
-                    () -> SequencerNode.launch(thief, new NoOpService(), counters, UnaryOperator.identity(), listener)
-                            .close());
+                    DirectoryInUseException.class,
+                    () -> launch(thief, new NoOpService()).close());
 
             assertTrue(node.isLeader());
         }
@@ -115,16 +108,14 @@ class SequencerNodeTest {
         final SequencerConfig config = config();
         final Path cnc = config.aeronDirectory().resolve("cnc.dat");
         final Path left = directory.resolve("left");
-        try (SequencerNode node =
-                SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)) {
+        try (SequencerNode node = launch(config, new NoOpService())) {
             Await.until(node::isLeader);
             Files.copy(cnc, left);
         }
         Files.createDirectories(config.aeronDirectory());
         Files.move(left, cnc);
 
-        try (SequencerNode node =
-                SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)) {
+        try (SequencerNode node = launch(config, new NoOpService())) {
             Await.until(node::isLeader);
         }
     }
@@ -135,8 +126,7 @@ class SequencerNodeTest {
         Files.createDirectories(config.aeronDirectory().resolve("images"));
         Files.createFile(config.aeronDirectory().resolve("driver.wake"));
 
-        try (SequencerNode node =
-                SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)) {
+        try (SequencerNode node = launch(config, new NoOpService())) {
             Await.until(node::isLeader);
         }
     }
@@ -149,8 +139,7 @@ class SequencerNodeTest {
 
         assertThrows(
                 IllegalArgumentException.class,
-                () -> SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)
-                        .close());
+                () -> launch(config, new NoOpService()).close());
 
         assertEquals("years of work", Files.readString(precious));
     }
@@ -170,9 +159,10 @@ class SequencerNodeTest {
             }
         };
         final SequencerConfig config = config();
-        try (SequencerNode node = SequencerNode.launch(config, broken, counters, UnaryOperator.identity(), listener);
+        try (SequencerNode node = launch(config, broken);
                 TestClient client = new TestClient(
-                        directory.resolve("client"), MemberEndpoints.ingressEndpoints(config.members()))) {
+                        directory.resolve("client"),
+                        MemberAddress.ingressEndpoints(config.node().members()))) {
             Await.until(node::isLeader);
 
             client.send(client.commands.acquire(7, 1, 1000, 0, "orders"));
@@ -181,7 +171,7 @@ class SequencerNodeTest {
             Await.until(() -> !node.isLeader());
         }
         assertEquals(
-                List.of("IMPOSSIBLE_STATE the sequencer's state machine failed: member=0 callback=onSessionMessage"
+                List.of("SERVICE_FAILED the sequencer's state machine failed: member=0 callback=onSessionMessage"
                         + " cause=java.lang.AssertionError: broken"),
                 List.copyOf(stops));
     }
@@ -194,13 +184,12 @@ class SequencerNodeTest {
                 throw new IllegalStateException("foreign snapshot");
             }
         };
-        try (SequencerNode node =
-                SequencerNode.launch(config(), broken, counters, UnaryOperator.identity(), listener)) {
+        try (SequencerNode node = launch(config(), broken)) {
             Await.until(() -> !stops.isEmpty());
             assertFalse(node.isLeader());
         }
         assertEquals(1, stops.size(), stops::toString);
-        assertTrue(stops.peek().startsWith("IMPOSSIBLE_STATE"), stops::toString);
+        assertTrue(stops.peek().startsWith("SERVICE_FAILED"), stops::toString);
     }
 
     @Test
@@ -218,19 +207,20 @@ class SequencerNodeTest {
                 Await.until(() -> mayGoOn.getCount() == 0);
             }
         };
-        counters.onFounded();
-        final SequencerConfig config = config().withUpkeep(new UpkeepConfig(1 << 20, 1 << 20, 1000, 200, 2000));
-        try (SequencerNode node = SequencerNode.launch(config, slow, counters, UnaryOperator.identity(), listener);
+        final SequencerConfig config =
+                config().withNode(base -> base.with(new MaintenanceConfig(1 << 20, 1 << 20, 1000, 200, 2000)));
+        try (SequencerNode node = launch(config, slow);
                 TestClient client = new TestClient(
-                        directory.resolve("client"), MemberEndpoints.ingressEndpoints(config.members()))) {
-            Await.until(() -> node.readiness() == Readiness.READY);
+                        directory.resolve("client"),
+                        MemberAddress.ingressEndpoints(config.node().members()))) {
+            Await.until(() -> node.readiness() == NodeState.READY);
 
             client.send(client.commands.acquire(7, 1, 1000, 0, "orders"));
 
-            Await.until(() -> node.readiness() == Readiness.STUCK);
+            Await.until(() -> node.readiness() == NodeState.STUCK);
             assertTrue(node.isLeader());
             mayGoOn.countDown();
-            Await.until(() -> node.readiness() == Readiness.READY);
+            Await.until(() -> node.readiness() == NodeState.READY);
         }
         assertTrue(stops.isEmpty(), stops::toString);
     }
@@ -239,7 +229,7 @@ class SequencerNodeTest {
     void aFlippedBitInAnyFileIsReportedWithItsName() throws IOException {
         final SequencerConfig config = config();
         try (SequencerNode node = SequencerNode.launch(config, listener)) {
-            Await.until(() -> node.readiness() == Readiness.READY);
+            Await.until(() -> node.readiness() == NodeState.READY);
         }
         final Map<String, Integer> offsets = Map.of(
                 "archive/0-0.rec",
@@ -255,11 +245,10 @@ class SequencerNodeTest {
         for (final Map.Entry<String, Integer> place : offsets.entrySet()) {
             final Path file = config.directory().resolve(place.getKey());
             flip(file, place.getValue());
-            final String message = assertThrows(
-                            DamagedFileException.class,
-                            () -> SequencerNode.launch(config, listener).close(),
-                            place.getKey())
-                    .getMessage();
+            final String message = SequencerNode.describe(assertThrows(
+                    CorruptFileException.class,
+                    () -> SequencerNode.launch(config, listener).close(),
+                    place.getKey()));
             assertTrue(message.contains("file=" + file) && message.contains("move this node's directory"), message);
             flip(file, place.getValue());
         }
@@ -275,28 +264,33 @@ class SequencerNodeTest {
         }
     }
 
+    private SequencerNode launch(final SequencerConfig config, final ClusteredService service) {
+        return SequencerCluster.launchHosting(List.of(config), () -> service, listener)
+                .nodes()
+                .getFirst();
+    }
+
     private SequencerConfig config() {
-        return new SequencerConfig(
-                0,
-                FreePorts.find("localhost", 1),
-                NodeStorage.of(directory.resolve("node"), directory.resolve("aeron"), 0),
-                SequencerTimings.embedded(),
-                new SequencerConfig.Load(IdleMode.SLEEP, 10),
-                new LeaseSettings(LeaseLimits.DEFAULT, SealKey.Source.of()),
-                UpkeepConfig.DEFAULT);
+        return SequencerConfig.of(
+                        0,
+                        PortFinder.members("localhost", 1),
+                        StorageConfig.of(directory.resolve("node"), directory.resolve("aeron"), 0),
+                        ClusterTimings.embedded(),
+                        SealKey.Source.of())
+                .withNode(node -> node.with(ThreadingConfig.of(IdlePolicy.SLEEP)))
+                .with(LoginConfig.anonymous(10));
     }
 
     @Test
     void theServiceKeepsClosedImagesLongerThanAPauseThatItSurvives() throws ReflectiveOperationException {
-        try (SequencerNode node =
-                SequencerNode.launch(config(), new NoOpService(), counters, UnaryOperator.identity(), listener)) {
+        try (SequencerNode node = launch(config(), new NoOpService())) {
             Await.until(node::isLeader);
-            final Field host = SequencerNode.class.getDeclaredField("runs");
+            final Field host = SequencerNode.class.getDeclaredField("latest");
             host.setAccessible(true);
             final Field container = ClusterNode.class.getDeclaredField("container");
             container.setAccessible(true);
-            final Aeron.Context service = ((ClusteredServiceContainer) container.get(
-                            ((SequencerRepairs) host.get(node)).latest().node()))
+            final Aeron.Context service = ((ClusteredServiceContainer)
+                            container.get(((HostedSequencer) host.get(node)).node()))
                     .context()
                     .aeron()
                     .context();

@@ -7,18 +7,22 @@ import io.aeron.cluster.ClusterTool;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusterCounters;
+import io.fencegate.cluster.config.ClusterTimings;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.config.StorageConfig;
+import io.fencegate.cluster.config.ThreadingConfig;
+import io.fencegate.cluster.login.LoginConfig;
+import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
-import io.fencegate.sequencer.charter.LeaseSettings;
-import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.sequencer.service.StopListener;
-import io.fencegate.sequencer.upkeep.Readiness;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestCluster;
 import io.fencegate.testsupport.TestNetwork;
@@ -36,16 +40,16 @@ import org.agrona.concurrent.status.CountersReader;
 final class SequencerTestCluster extends TestCluster<SequencerNode> {
     static final SealKey KEY = SealKey.parse("000102030405060708090a0b0c0d0e0f");
 
-    static final SequencerTimings TIMINGS = new SequencerTimings(50, 1000, 300, 2000, 5000, 20);
+    static final ClusterTimings TIMINGS = new ClusterTimings(50, 1000, 300, 2000, 5000);
 
     private static final int CLUSTER_ID = 0;
 
-    private final List<MemberEndpoints> members;
-    private final SequencerTimings timings;
-    private final UpkeepConfig upkeep;
+    private final List<MemberAddress> members;
+    private final ClusterTimings timings;
+    private final MaintenanceConfig upkeep;
     private final Queue<String> notices = new ConcurrentLinkedQueue<>();
-    private SelfRepair repair = SelfRepair.NONE;
-    private IdleMode idleMode = IdleMode.SLEEP;
+    private long logBudget;
+    private IdlePolicy idleMode = IdlePolicy.SLEEP;
     private int sessionsMax = 20;
     private Credentials credentials = CredentialBook.NONE;
     private final Queue<String> stops = new ConcurrentLinkedQueue<>();
@@ -55,54 +59,54 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     }
 
     /** With times of its own. */
-    SequencerTestCluster(final int size, final Path directory, final SequencerTimings timings) {
-        this(FreePorts.find("localhost", size), directory, timings, UpkeepConfig.DEFAULT);
+    SequencerTestCluster(final int size, final Path directory, final ClusterTimings timings) {
+        this(PortFinder.members("localhost", size), directory, timings, MaintenanceConfig.DEFAULT);
         startAll();
     }
 
     /** Three nodes with another limit on sessions. */
-    SequencerTestCluster(final Path directory, final SequencerTimings timings, final int sessionsMax) {
-        this(FreePorts.find("localhost", 3), directory, timings, UpkeepConfig.DEFAULT);
+    SequencerTestCluster(final Path directory, final ClusterTimings timings, final int sessionsMax) {
+        this(PortFinder.members("localhost", 3), directory, timings, MaintenanceConfig.DEFAULT);
         this.sessionsMax = sessionsMax;
         startAll();
     }
 
     /** Three nodes that require a login. */
-    SequencerTestCluster(final Path directory, final SequencerTimings timings, final Credentials credentials) {
-        this(FreePorts.find("localhost", 3), directory, timings, UpkeepConfig.DEFAULT);
+    SequencerTestCluster(final Path directory, final ClusterTimings timings, final Credentials credentials) {
+        this(PortFinder.members("localhost", 3), directory, timings, MaintenanceConfig.DEFAULT);
         this.credentials = credentials;
         startAll();
     }
 
     /** With nodes that idle in another way. */
-    SequencerTestCluster(final int size, final Path directory, final IdleMode idleMode) {
-        this(FreePorts.find("localhost", size), directory, TIMINGS, UpkeepConfig.DEFAULT);
+    SequencerTestCluster(final int size, final Path directory, final IdlePolicy idleMode) {
+        this(PortFinder.members("localhost", size), directory, TIMINGS, MaintenanceConfig.DEFAULT);
         this.idleMode = idleMode;
         startAll();
     }
 
     /** With an upkeep of its own. */
-    SequencerTestCluster(final int size, final Path directory, final UpkeepConfig upkeep) {
-        this(FreePorts.find("localhost", size), directory, TIMINGS, upkeep);
+    SequencerTestCluster(final int size, final Path directory, final MaintenanceConfig upkeep) {
+        this(PortFinder.members("localhost", size), directory, TIMINGS, upkeep);
         startAll();
     }
 
     /** With a log budget, so that its nodes repair themselves. They are not started. */
-    SequencerTestCluster(final Path directory, final UpkeepConfig upkeep, final long logBudget) {
+    SequencerTestCluster(final Path directory, final MaintenanceConfig upkeep, final long logBudget) {
         this(directory, TIMINGS, upkeep, logBudget);
     }
 
     SequencerTestCluster(
-            final Path directory, final SequencerTimings timings, final UpkeepConfig upkeep, final long logBudget) {
-        this(FreePorts.find("localhost", 3), directory, timings, upkeep);
-        repair = new SelfRepair(logBudget, driver -> {});
+            final Path directory, final ClusterTimings timings, final MaintenanceConfig upkeep, final long logBudget) {
+        this(PortFinder.members("localhost", 3), directory, timings, upkeep);
+        this.logBudget = logBudget;
     }
 
     /** In a network that can be cut. */
     SequencerTestCluster(final int size, final Path directory, final TestNetwork network) {
-        this(FreePorts.find("localhost", size), directory, TIMINGS, UpkeepConfig.DEFAULT);
+        this(PortFinder.members("localhost", size), directory, TIMINGS, MaintenanceConfig.DEFAULT);
         for (int i = 0; i < size; i++) {
-            final MemberEndpoints member = members.get(i);
+            final MemberAddress member = members.get(i);
             network.own(
                     aeronDirectory(i),
                     member.ingressPort(),
@@ -115,10 +119,10 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     }
 
     private SequencerTestCluster(
-            final List<MemberEndpoints> members,
+            final List<MemberAddress> members,
             final Path directory,
-            final SequencerTimings timings,
-            final UpkeepConfig upkeep) {
+            final ClusterTimings timings,
+            final MaintenanceConfig upkeep) {
         super(members.size(), directory);
         this.members = members;
         this.timings = timings;
@@ -126,31 +130,31 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     }
 
     SequencerConfig config(final int memberId) {
-        return new SequencerConfig(
+        return SequencerConfig.of(
                         memberId,
                         members,
-                        new NodeStorage(
-                                directory(memberId), aeronDirectory(memberId), 0, NodeStorage.SEGMENT_LENGTH_MIN),
+                        new StorageConfig(
+                                directory(memberId), aeronDirectory(memberId), 0, StorageConfig.SEGMENT_LENGTH_MIN),
                         timings,
-                        new SequencerConfig.Load(idleMode, sessionsMax),
-                        new LeaseSettings(LeaseLimits.DEFAULT, SealKey.Source.of(KEY)),
-                        upkeep)
-                .withAdmission(new Admission(sessionsMax, credentials, Principal.ANONYMOUS));
+                        SealKey.Source.of(KEY))
+                .withNode(node -> node.with(ThreadingConfig.of(idleMode)).with(upkeep.withLogBudget(logBudget)))
+                .withTickMs(20)
+                .with(new LoginConfig(sessionsMax, credentials, Principal.ANONYMOUS));
     }
 
     String ingressEndpoints() {
-        return MemberEndpoints.ingressEndpoints(members);
+        return MemberAddress.ingressEndpoints(members);
     }
 
     @Override
     protected SequencerNode launch(final int memberId) {
-        return SequencerNode.launch(config(memberId), "localhost", repair, listener());
+        return SequencerNode.launch(config(memberId), listener());
     }
 
     StopListener listener() {
         return new StopListener() {
             @Override
-            public void onStopped(final int id, final StopReason reason, final String message, final Throwable cause) {
+            public void onStopped(final int id, final Reason reason, final String message, final Throwable cause) {
                 stops.add(reason + " " + message);
             }
 
@@ -203,7 +207,7 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     /** Every running node serves. */
     void awaitReady() {
         Await.until(
-                () -> running().allMatch(node -> node.readiness() == Readiness.READY),
+                () -> running().allMatch(node -> node.readiness() == NodeState.READY),
                 () -> "ready: " + notices + stops);
     }
 
@@ -217,8 +221,8 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
 
     /** Moves an idle node's log time ahead, as an entry would that only this node has applied. */
     void skewLogTime(final int memberId) {
-        final SequencerRepairs runs = field(member(memberId), "runs", SequencerRepairs.class);
-        final LogClock clock = field(field(runs.latest(), "service", SequencerService.class), "clock", LogClock.class);
+        final HostedSequencer run = field(member(memberId), "latest", HostedSequencer.class);
+        final LogClock clock = field(field(run, "service", SequencerService.class), "clock", LogClock.class);
         clock.restore(clock.leadershipTermId(), clock.timestampMs(), clock.logTimeMs() + LogClock.STEP_MAX_MS);
     }
 

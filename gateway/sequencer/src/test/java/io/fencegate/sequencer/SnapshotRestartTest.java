@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.sequencer.TestClient.Response;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +28,8 @@ class SnapshotRestartTest {
 
     @BeforeEach
     void create(@TempDir final Path directory) {
-        cluster = new SequencerTestCluster(directory, new UpkeepConfig(64 << 20, 1 << 20, 1000, 3000, 1000), 1 << 30);
+        cluster = new SequencerTestCluster(
+                directory, new MaintenanceConfig(64 << 20, 1 << 20, 1000, 3000, 1000), 1 << 30);
         client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());
     }
 

@@ -36,7 +36,7 @@ import io.fencegate.journal.backup.UnusableDirectoryException;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
-import io.fencegate.sequencer.charter.LeaseSettings;
+import io.fencegate.sequencer.bootstrap.LeaseSettings;
 import io.fencegate.storage.PartitionFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,7 +5,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.ThreadsIdle;
-import io.fencegate.sequencer.IdleMode;
+import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.tuning.cpu.ControlGroup;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ final class ResourceLimits {
                             + limit / MIB + "m heap=" + heapLength / MIB + "m; raise the limit, or lower -Xmx");
         }
         final boolean spins = hasGateway && configuration.get(Settings.THREADS_IDLE) == ThreadsIdle.SPIN
-                || (isUp || role.equals("sequencer")) && configuration.get(Settings.SEQUENCER_IDLE) == IdleMode.SPIN;
+                || (isUp || role.equals("sequencer")) && configuration.get(Settings.SEQUENCER_IDLE) == IdlePolicy.SPIN;
         final double quota = group.quota().orElse(Double.MAX_VALUE);
         if (spins && quota < SPINNING_QUOTA_MIN) {
             warnings.add(String.format(

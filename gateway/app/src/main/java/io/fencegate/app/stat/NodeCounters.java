@@ -5,10 +5,10 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.fencegate.cluster.latency.LatencyCounters;
+import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.sequencer.counters.SequencerCountersDescriptor;
-import io.fencegate.sequencer.upkeep.Readiness;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,7 +126,7 @@ final class NodeCounters implements CountersFile.Visitor {
                 }
             }
             case SequencerCountersDescriptor.READINESS_TYPE_ID -> {
-                final Readiness readiness = Readiness.ofCode(value);
+                final NodeState readiness = NodeState.ofCode(value);
                 node.put("readiness", readiness == null ? "code" + value : readiness.name());
             }
             case SequencerCountersDescriptor.SNAPSHOT_POSITION_TYPE_ID -> node.put("positionSnapshot", value);

@@ -4,7 +4,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.output.TextStyle;
-import io.fencegate.sequencer.upkeep.Readiness;
+import io.fencegate.cluster.maintenance.NodeState;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -52,7 +52,7 @@ public final class StatusCommand implements Callable<Integer> {
             printTable(nodes);
         }
         final List<ServerStats> unready = nodes.stream()
-                .filter(node -> !node.text("readiness").equals(Readiness.READY.name()))
+                .filter(node -> !node.text("readiness").equals(NodeState.READY.name()))
                 .toList();
         unready.forEach(
                 node -> terminal.printNotice("not ready: node=" + node.name().replace("node", "") + " readiness="

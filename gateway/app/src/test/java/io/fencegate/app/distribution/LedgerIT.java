@@ -15,9 +15,9 @@ import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.recovery.RecordView;
-import io.fencegate.sequencer.FreePorts;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.Jvm;
 import java.io.IOException;
@@ -130,7 +130,7 @@ class LedgerIT {
 
     private void startServers() throws IOException {
         SealKeyFile.create(directory.resolve("seal.key"));
-        final int port = FreePorts.inARow("localhost", (MEMBERS + 1) * PORTS_PER_SERVER);
+        final int port = PortFinder.inARow("localhost", (MEMBERS + 1) * PORTS_PER_SERVER);
         final String sequencer = "localhost:" + (port + MEMBERS * PORTS_PER_SERVER);
         final String members = IntStream.range(0, MEMBERS)
                 .mapToObj(member -> "localhost:" + (port + member * PORTS_PER_SERVER))

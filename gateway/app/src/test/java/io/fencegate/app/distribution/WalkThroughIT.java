@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.sequencer.FreePorts;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.testsupport.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,7 +73,7 @@ class WalkThroughIT {
 
     /** The sample's own ports may be in use on this machine: each gets another number, the distances stay. */
     private static void useFreePorts(final Path file) throws IOException {
-        final int base = FreePorts.inARow("localhost", PORTS);
+        final int base = PortFinder.inARow("localhost", PORTS);
         String text = Files.readString(file);
         for (int i = PORTS - 1; i >= 0; i--) {
             text = text.replace(":" + (PORT_BASE + i), ":" + (base + i));

@@ -1,17 +1,15 @@
 package io.fencegate.assembly.config;
 
+import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.JournalConfig;
-import io.fencegate.sequencer.IdleMode;
-import io.fencegate.sequencer.NodeThread;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
-import io.fencegate.sequencer.charter.LeaseSettings;
-import io.fencegate.sequencer.login.Admission;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
+import io.fencegate.sequencer.bootstrap.LeaseSettings;
 import io.fencegate.storage.Threading;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.session.SessionLimits;
@@ -320,9 +318,9 @@ public final class Settings {
 
     public static final Setting<Integer> SEQUENCER_SESSIONS_MAX = new Setting<>(
             "sequencer.sessions.max",
-            Integer.toString(Admission.SESSIONS_MAX_DEFAULT),
-            Readers.integer(1, Admission.SESSIONS_MAX_LIMIT),
-            "Maximum number of open client sessions at the sequencer, 1 to " + Admission.SESSIONS_MAX_LIMIT + ".");
+            Integer.toString(LoginConfig.SESSIONS_MAX_DEFAULT),
+            Readers.integer(1, LoginConfig.SESSIONS_MAX_LIMIT),
+            "Maximum number of open client sessions at the sequencer, 1 to " + LoginConfig.SESSIONS_MAX_LIMIT + ".");
 
     public static final Setting<Optional<Path>> SEQUENCER_CREDENTIALS_FILE = new Setting<>(
             "sequencer.credentials.file",
@@ -342,7 +340,7 @@ public final class Settings {
     public static final Setting<Long> SEQUENCER_SNAPSHOT_LENGTH = new Setting<>(
             "sequencer.snapshot.length",
             "64m",
-            Readers.size(UpkeepConfig.SNAPSHOT_LENGTH_MIN, UpkeepConfig.SNAPSHOT_LENGTH_MAX),
+            Readers.size(MaintenanceConfig.SNAPSHOT_LENGTH_MIN, MaintenanceConfig.SNAPSHOT_LENGTH_MAX),
             "Growth of the Raft log, 64k to 1t, after which the leader takes the next snapshot."
                     + " A node keeps about three times this much log.");
 
@@ -374,13 +372,13 @@ public final class Settings {
             "",
             Readers.list(Readers.integer(0, 1023)),
             "Cores for a sequencer node's threads, such as 7,7,8,8, in the order "
-                    + String.join(", ", NodeThread.LABELS)
+                    + String.join(", ", ClusterThread.LABELS)
                     + ". Unlisted threads are not pinned. Nodes in one process share these cores.");
 
-    public static final Setting<IdleMode> SEQUENCER_IDLE = new Setting<>(
+    public static final Setting<IdlePolicy> SEQUENCER_IDLE = new Setting<>(
             "sequencer.idle",
             "wake",
-            Readers.choice(IdleMode.class),
+            Readers.choice(IdlePolicy.class),
             "Idle strategy of the sequencer's threads. wake: sleep until woken. backoff:"
                     + " poll, sleeping up to 1 ms. sleep: poll every 1 ms. yield: poll, yielding the core. spin:"
                     + " busy-spin; needs four cores in sequencer.cores and one node per process.");

@@ -1,9 +1,9 @@
 package io.fencegate.assembly.embedded;
 
+import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.SequencerNode;
-import io.fencegate.sequencer.upkeep.Readiness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,7 @@ public final class EmbeddedSequencer {
 
     private Optional<SequencerNode> leader() {
         return running.stream()
-                .filter(node -> node.isLeader() && node.readiness() == Readiness.READY)
+                .filter(node -> node.isLeader() && node.readiness() == NodeState.READY)
                 .findFirst();
     }
 }

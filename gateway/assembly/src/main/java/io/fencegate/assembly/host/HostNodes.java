@@ -18,14 +18,13 @@ import io.fencegate.assembly.role.Sequencers;
 import io.fencegate.assembly.secret.Admissions;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.assembly.threads.Pinning;
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.journal.Floor;
 import io.fencegate.replica.GatewayMember;
 import io.fencegate.replica.service.ReplicaService;
 import io.fencegate.sequencer.SequencerNode;
-import io.fencegate.sequencer.login.Admission;
-import io.fencegate.sequencer.upkeep.Readiness;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -98,7 +97,7 @@ final class HostNodes implements AutoCloseable {
 
     boolean isReady() {
         return isStarted
-                && sequencer.readiness() == Readiness.READY
+                && sequencer.readiness() == NodeState.READY
                 && member().filter(member -> member.state() == NodeState.READY).isPresent();
     }
 
@@ -175,7 +174,7 @@ final class HostNodes implements AutoCloseable {
         // 2. Start the sequencer node. A new cluster forms only if the operator has asked for it on the first host.
         final HostBootstrap bootstrap = new HostBootstrap(settings, directory, node);
         final Optional<SealKeyFile> keys = SealKeyFile.configured(settings);
-        final Admission admission = Admissions.ofSequencer(settings, setup.listener());
+        final LoginConfig admission = Admissions.ofSequencer(settings, setup.listener());
         sequencer = Sequencers.startNode(
                 OwnAddress.awaitOfNode(settings, Settings.SEQUENCER_MEMBERS, node, components),
                 node,

@@ -13,14 +13,14 @@ import io.fencegate.assembly.role.Gateways;
 import io.fencegate.assembly.role.MemberAddresses;
 import io.fencegate.assembly.role.MemberSettings;
 import io.fencegate.assembly.role.Sequencers;
+import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.PortReservation;
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.journal.Floor;
 import io.fencegate.replica.MemberConfig;
-import io.fencegate.sequencer.MemberEndpoints;
-import io.fencegate.sequencer.login.Admission;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -44,10 +44,10 @@ final class NodeWarmUp {
             final Configuration configuration = EmbeddedSettings.of(IssuerRule.SEQUENCER);
             final ServerFailures failures = new ServerFailures();
             final int firstPort = components
-                    .add(PortReservation.udp(HOST, NODES * MemberEndpoints.PORTS))
+                    .add(PortReservation.udp(HOST, NODES * MemberAddress.PORTS))
                     .first();
-            final List<MemberEndpoints> nodes = IntStream.range(0, NODES)
-                    .mapToObj(node -> MemberEndpoints.of(HOST, firstPort + node * MemberEndpoints.PORTS))
+            final List<MemberAddress> nodes = IntStream.range(0, NODES)
+                    .mapToObj(node -> MemberAddress.of(HOST, firstPort + node * MemberAddress.PORTS))
                     .toList();
             final EmbeddedSequencer sequencer = new EmbeddedSequencer(
                     Sequencers.configs(
@@ -56,7 +56,7 @@ final class NodeWarmUp {
                             scratch.resolve("sequencer"),
                             scratch.resolve("driver"),
                             SealKey.Source.of(),
-                            Admission.anonymous(Admission.SESSIONS_MAX_DEFAULT)),
+                            LoginConfig.anonymous(LoginConfig.SESSIONS_MAX_DEFAULT)),
                     failures);
             final ReplicatedGateway gateway =
                     new ReplicatedGateway(List.of(member(configuration, scratch, components)), failures);

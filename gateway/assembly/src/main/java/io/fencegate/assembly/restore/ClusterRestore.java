@@ -21,7 +21,7 @@ import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.backup.UnusableDirectoryException;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
-import io.fencegate.sequencer.charter.LeaseSettings;
+import io.fencegate.sequencer.bootstrap.LeaseSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.fencegate.assembly.restore;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
-import io.fencegate.sequencer.charter.LeaseSettings;
+import io.fencegate.sequencer.bootstrap.LeaseSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

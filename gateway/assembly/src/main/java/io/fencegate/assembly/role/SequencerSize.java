@@ -8,7 +8,6 @@ import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.membership.Membership;
-import io.fencegate.sequencer.integrity.DamagedFileException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +36,7 @@ public final class SequencerSize {
         final int stored;
         try {
             stored = storedIn(state);
-        } catch (final DamagedFileException | UncheckedIOException | AssemblyException reportedByTheStart) {
+        } catch (final CorruptFileException | UncheckedIOException | AssemblyException reportedByTheStart) {
             return configuration;
         }
         if (stored == 0) {
@@ -80,8 +79,6 @@ public final class SequencerSize {
                     .map(Membership::members)
                     .findFirst()
                     .orElse(found.size());
-        } catch (final CorruptFileException corrupt) {
-            throw new DamagedFileException(corrupt.file(), corrupt.reason());
         } catch (final IOException unreadable) {
             throw new AssemblyException(
                     FailureKind.INVALID,

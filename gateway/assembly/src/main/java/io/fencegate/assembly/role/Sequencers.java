@@ -16,27 +16,27 @@ import io.fencegate.assembly.report.FailureText;
 import io.fencegate.assembly.threads.PinnedThreads;
 import io.fencegate.assembly.threads.Processors;
 import io.fencegate.assembly.threads.ThreadLayout;
+import io.fencegate.cluster.DirectoryInUseException;
+import io.fencegate.cluster.config.ClusterThread;
+import io.fencegate.cluster.config.ClusterTimings;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.PortReservation;
+import io.fencegate.cluster.config.StorageConfig;
+import io.fencegate.cluster.config.ThreadingConfig;
 import io.fencegate.cluster.config.Topology;
+import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.cluster.login.LoginConfig;
+import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.sequencer.IdleMode;
-import io.fencegate.sequencer.MemberEndpoints;
-import io.fencegate.sequencer.NodeStorage;
-import io.fencegate.sequencer.NodeThread;
-import io.fencegate.sequencer.SelfRepair;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
-import io.fencegate.sequencer.SequencerInUseException;
 import io.fencegate.sequencer.SequencerNode;
-import io.fencegate.sequencer.SequencerTimings;
+import io.fencegate.sequencer.bootstrap.BootstrapPolicy;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
-import io.fencegate.sequencer.integrity.DamagedFileException;
-import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.RollbackEvidence;
 import io.fencegate.sequencer.service.ServiceWarmUp;
 import io.fencegate.sequencer.service.StopListener;
-import io.fencegate.sequencer.upkeep.Readiness;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.transport.wakeup.SequencerDirectory;
 import java.io.IOException;
@@ -49,10 +49,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -82,13 +84,13 @@ public final class Sequencers {
             final Configuration configuration,
             final Path directory,
             final SealKey.Source keys,
-            final Admission admission,
+            final LoginConfig admission,
             final Runnable requireLog,
             final Components components) {
         OwnAddress.warnIfIgnored(configuration, "the sequencer's nodes", components.listener());
-        final List<MemberEndpoints> members = localMembers(configuration, components);
+        final List<MemberAddress> members = localMembers(configuration, components);
         final int nodes = members.size();
-        if (nodes > 1 && configuration.get(Settings.SEQUENCER_IDLE) == IdleMode.SPIN) {
+        if (nodes > 1 && configuration.get(Settings.SEQUENCER_IDLE) == IdlePolicy.SPIN) {
             throw new ConfigurationException(
                     "nodes in one process share their cores and cannot spin: sequencer.idle=spin nodes=" + nodes
                             + "; use --nodes 1, or one process for each node");
@@ -111,8 +113,11 @@ public final class Sequencers {
             // Without syncs, power loss takes the end of the log, and the operator has accepted that.
             final boolean isSynced = configuration.get(Settings.SEQUENCER_DURABILITY) == Durability.DISK;
             final Listener listener = new Listener(components.listener(), guard, false, isSynced);
-            final SequencerCluster cluster =
-                    components.add(SequencerCluster.launchRepairing(configs, repair(configuration), listener));
+            final SequencerCluster cluster = components.add(SequencerCluster.launch(
+                    configs.stream()
+                            .map(config -> withLogBudget(config, configuration))
+                            .toList(),
+                    listener));
             for (final SequencerNode node : cluster.nodes()) {
                 DriverFiles.watchOwn(nodeDirectories.get(node.memberId()), node::isRunning, components);
             }
@@ -120,9 +125,9 @@ public final class Sequencers {
             guard.stopAtProof(components);
             awaitLeader(cluster, components);
             return cluster.ingressEndpoints();
-        } catch (final DamagedFileException damaged) {
-            throw new AssemblyException(FailureKind.DAMAGED, damaged.getMessage());
-        } catch (final SequencerInUseException inUse) {
+        } catch (final CorruptFileException damaged) {
+            throw new AssemblyException(FailureKind.DAMAGED, SequencerNode.describe(damaged));
+        } catch (final DirectoryInUseException inUse) {
             throw new AssemblyException(FailureKind.INVALID, inUse.getMessage());
         } catch (final UncheckedIOException unusable) {
             throw unusable(directory, unusable);
@@ -145,20 +150,16 @@ public final class Sequencers {
      */
     public static List<SequencerConfig> configs(
             final Configuration configuration,
-            final List<MemberEndpoints> members,
+            final List<MemberAddress> members,
             final Path directory,
             final Path aeronDirectory,
             final SealKey.Source keys,
-            final Admission admission) {
+            final LoginConfig admission) {
         final PinnedThreads threads = threads(configuration);
         return SequencerConfig.embedded(members, directory, aeronDirectory, keys).stream()
-                .map(config -> config.withAdmission(admission)
-                        .withStorage(storage(configuration, config))
-                        .withUpkeep(maintenance(configuration))
-                        .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
-                        .withFeatureLevelMax(featureLevelMax(configuration))
-                        .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
-                        .withThreads(thread -> threads.named(thread.label())))
+                .map(config -> configured(
+                                config.with(admission), configuration, thread -> threads.named(thread.label()))
+                        .withNode(node -> node.with(storage(configuration, config))))
                 .toList();
     }
 
@@ -202,7 +203,7 @@ public final class Sequencers {
             final int node,
             final Path directory,
             final SealKey.Source keys,
-            final Admission admission,
+            final LoginConfig admission,
             final Components components) {
         final Creation creation = new Creation(directory);
         final Joining joining =
@@ -211,7 +212,7 @@ public final class Sequencers {
         awaitReady(
                 startNode(configuration, node, state, keys, admission, joining, components), configuration, components);
         creation.complete();
-        return MemberEndpoints.ingressEndpoints(members(configuration));
+        return MemberAddress.ingressEndpoints(members(configuration));
     }
 
     /**
@@ -221,7 +222,7 @@ public final class Sequencers {
      * @param topology the cluster's epoch and current addresses
      * @param isHost whether the node is part of {@code fencegate server}
      */
-    public record Joining(Supplier<String> bootstrapObstacle, Topology topology, boolean isHost) {}
+    public record Joining(BootstrapPolicy bootstrapObstacle, Topology topology, boolean isHost) {}
 
     /** Like {@link #launchNode}, but takes the sequencer's directory, and waits only until the node may start. */
     public static SequencerNode startNode(
@@ -229,10 +230,10 @@ public final class Sequencers {
             final int node,
             final Path directory,
             final SealKey.Source keys,
-            final Admission admission,
+            final LoginConfig admission,
             final Joining joining,
             final Components components) {
-        final List<MemberEndpoints> members = members(configuration);
+        final List<MemberAddress> members = members(configuration);
         final PinnedThreads threads = threads(configuration);
         requirePorts(members, node, configuration.get(Settings.BIND_ADDRESS), "");
         final Path aeronDirectory = SharedMemory.of(configuration).deployedNode(directory, node);
@@ -245,29 +246,28 @@ public final class Sequencers {
         }
         startWarmUp(configuration);
         try {
+            final String bindHost =
+                    OwnAddress.bindHost(configuration, members.get(node).host());
+            final ClusterTimings timings = ClusterTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT));
+            final SequencerConfig config = configured(
+                    SequencerConfig.of(node, members, StorageConfig.of(own, aeronDirectory, 1), timings, keys)
+                            .withNode(base -> base.boundTo(bindHost).with(joining.topology()))
+                            .with(admission)
+                            .with(joining.bootstrapObstacle()),
+                    configuration,
+                    thread -> thread == ClusterThread.DRIVER
+                            ? UnusedCounters.freeingBefore(threads.named(thread.label()), aeronDirectory)
+                            : threads.named(thread.label()));
             final SequencerNode launched = components.add(SequencerNode.launch(
-                    SequencerConfig.deployed(node, members, own, aeronDirectory, keys)
-                            .withAdmission(admission)
-                            .withTimings(SequencerTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT)))
-                            .withUpkeep(maintenance(configuration))
-                            .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
-                            .withFeatureLevelMax(featureLevelMax(configuration))
-                            .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
-                            .withThreads(thread -> thread == NodeThread.DRIVER
-                                    ? UnusedCounters.freeingBefore(threads.named(thread.label()), aeronDirectory)
-                                    : threads.named(thread.label())),
-                    OwnAddress.bindHost(configuration, members.get(node).host()),
-                    repair(configuration),
-                    joining.bootstrapObstacle(),
-                    joining.topology(),
+                    withLogBudget(config, configuration),
                     new Listener(components.listener(), guard, joining.isHost(), true)));
             DriverFiles.watchOwn(aeronDirectory, launched::isRunning, components);
             guard.keepOriginal(components);
             guard.stopAtProof(components);
             return launched;
-        } catch (final DamagedFileException damaged) {
-            throw new AssemblyException(FailureKind.DAMAGED, damaged.getMessage());
-        } catch (final SequencerInUseException inUse) {
+        } catch (final CorruptFileException damaged) {
+            throw new AssemblyException(FailureKind.DAMAGED, SequencerNode.describe(damaged));
+        } catch (final DirectoryInUseException inUse) {
             throw new AssemblyException(FailureKind.INVALID, inUse.getMessage());
         } catch (final UncheckedIOException unusable) {
             throw unusable(directory, unusable);
@@ -304,20 +304,20 @@ public final class Sequencers {
         }
     }
 
-    private static List<MemberEndpoints> members(final Configuration configuration) {
+    private static List<MemberAddress> members(final Configuration configuration) {
         try {
             return configuration.get(Settings.SEQUENCER_MEMBERS).stream()
                     .map(Sequencers::member)
                     .toList();
         } catch (final IllegalArgumentException invalid) {
             throw new ConfigurationException("sequencer.members is invalid: " + invalid.getMessage()
-                    + "; each node uses " + MemberEndpoints.PORTS + " consecutive ports");
+                    + "; each node uses " + MemberAddress.PORTS + " consecutive ports");
         }
     }
 
     /** Returns the addresses of this process's nodes: as configured, or else on reserved loopback ports. */
-    private static List<MemberEndpoints> localMembers(final Configuration configuration, final Components components) {
-        final List<MemberEndpoints> members = members(configuration);
+    private static List<MemberAddress> localMembers(final Configuration configuration, final Components components) {
+        final List<MemberAddress> members = members(configuration);
         for (int node = 0; node < members.size(); node++) {
             requirePorts(
                     members,
@@ -330,11 +330,9 @@ public final class Sequencers {
         }
         final int nodes = configuration.get(Settings.SEQUENCER_NODES).count();
         final int first = components
-                .add(PortReservation.udp("localhost", nodes * MemberEndpoints.PORTS))
+                .add(PortReservation.udp("localhost", nodes * MemberAddress.PORTS))
                 .first();
-        return IntStream.range(0, nodes)
-                .mapToObj(node -> MemberEndpoints.of("localhost", first + node * MemberEndpoints.PORTS))
-                .toList();
+        return MemberAddress.inARow("localhost", first, nodes);
     }
 
     private static void awaitLeader(final SequencerCluster cluster, final Components components) {
@@ -353,8 +351,8 @@ public final class Sequencers {
     /** Waits without limit until a node of {@link #startNode} is ready. */
     public static void awaitReady(
             final SequencerNode node, final Configuration configuration, final Components components) {
-        final MemberEndpoints own = members(configuration).get(node.memberId());
-        Readiness reported = Readiness.READY;
+        final MemberAddress own = members(configuration).get(node.memberId());
+        NodeState reported = NodeState.READY;
         while (!await(() -> isReady(node), FIREWALL_HINT_MS, components)) {
             if (node.readiness() != reported) {
                 reported = node.readiness();
@@ -368,7 +366,7 @@ public final class Sequencers {
     }
 
     private static boolean isReady(final SequencerNode node) {
-        return node.readiness() == Readiness.READY;
+        return node.readiness() == NodeState.READY;
     }
 
     private static boolean await(final BooleanSupplier condition, final long timeoutMs, final Components components) {
@@ -383,36 +381,43 @@ public final class Sequencers {
         return true;
     }
 
-    private static NodeStorage storage(final Configuration configuration, final SequencerConfig node) {
+    private static StorageConfig storage(final Configuration configuration, final SequencerConfig node) {
         final int fileSyncLevel = configuration.get(Settings.SEQUENCER_DURABILITY) == Durability.DISK ? 1 : 0;
-        return NodeStorage.of(node.directory(), node.aeronDirectory(), fileSyncLevel);
+        return StorageConfig.of(node.directory(), node.aeronDirectory(), fileSyncLevel);
     }
 
-    private static UpkeepConfig maintenance(final Configuration configuration) {
-        return UpkeepConfig.DEFAULT.withSnapshotLength(configuration.get(Settings.SEQUENCER_SNAPSHOT_LENGTH));
+    private static SequencerConfig configured(
+            final SequencerConfig config,
+            final Configuration configuration,
+            final Function<ClusterThread, ThreadFactory> threads) {
+        final ThreadingConfig threading =
+                new ThreadingConfig(configuration.get(Settings.SEQUENCER_IDLE), threads, UnaryOperator.identity());
+        final long snapshotLength = configuration.get(Settings.SEQUENCER_SNAPSHOT_LENGTH);
+        return config.withNode(
+                        node -> node.with(threading).with(node.maintenance().withSnapshotLength(snapshotLength)))
+                .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
+                .withFeatureLevelMax(
+                        configuration.get(Settings.SEQUENCER_FEATURE_LEVEL).orElse(FeatureLevel.SUPPORTED));
     }
 
-    private static int featureLevelMax(final Configuration configuration) {
-        return configuration.get(Settings.SEQUENCER_FEATURE_LEVEL).orElse(FeatureLevel.SUPPORTED);
-    }
-
-    private static SelfRepair repair(final Configuration configuration) {
-        return new SelfRepair(configuration.get(Settings.SEQUENCER_LOG_BUDGET), SharedMemory::protect);
+    private static SequencerConfig withLogBudget(final SequencerConfig config, final Configuration configuration) {
+        final long budget = configuration.get(Settings.SEQUENCER_LOG_BUDGET);
+        return config.withNode(node -> node.with(node.maintenance().withLogBudget(budget)));
     }
 
     private static PinnedThreads threads(final Configuration configuration) {
         final Map<String, String> spinning = new LinkedHashMap<>();
-        if (configuration.get(Settings.SEQUENCER_IDLE) == IdleMode.SPIN) {
-            EnumSet.range(NodeThread.DRIVER, NodeThread.SERVICE)
+        if (configuration.get(Settings.SEQUENCER_IDLE) == IdlePolicy.SPIN) {
+            EnumSet.range(ClusterThread.DRIVER, ClusterThread.SERVICE)
                     .forEach(thread -> spinning.put(thread.label(), "sequencer.idle=spin"));
         }
         return PinnedThreads.of(
-                configuration, Settings.SEQUENCER_CORES, NodeThread.LABELS, spinning, Processors.ofMachine());
+                configuration, Settings.SEQUENCER_CORES, ClusterThread.LABELS, spinning, Processors.ofMachine());
     }
 
     /** A node that cannot bind its ports would start, but never join the others. */
     private static void requirePorts(
-            final List<MemberEndpoints> members, final int node, final Optional<String> bindHost, final String advice) {
+            final List<MemberAddress> members, final int node, final Optional<String> bindHost, final String advice) {
         if (members.isEmpty()) {
             throw new AssemblyException(
                     FailureKind.INVALID,
@@ -425,8 +430,8 @@ public final class Sequencers {
                     "no such node: --node " + node + " nodes=" + members.size()
                             + "; nodes are numbered from 0 in the order of sequencer.members");
         }
-        final MemberEndpoints own = members.get(node);
-        for (int port = own.ingressPort(); port < own.ingressPort() + MemberEndpoints.PORTS; port++) {
+        final MemberAddress own = members.get(node);
+        for (int port = own.ingressPort(); port < own.ingressPort() + MemberAddress.PORTS; port++) {
             try {
                 new DatagramSocket(new InetSocketAddress(bindHost.orElse(own.host()), port)).close();
             } catch (final IOException taken) {
@@ -434,7 +439,7 @@ public final class Sequencers {
                         FailureKind.INVALID,
                         "cannot bind a sequencer port: node=" + node + " endpoint=" + own.host() + ":" + port
                                 + bindHost.map(host -> " bind.address=" + host).orElse("")
-                                + " reason=" + taken.getMessage() + "; a node needs " + MemberEndpoints.PORTS
+                                + " reason=" + taken.getMessage() + "; a node needs " + MemberAddress.PORTS
                                 + " consecutive UDP ports on this host, starting at its port in sequencer.members"
                                 + advice);
             }
@@ -448,9 +453,9 @@ public final class Sequencers {
                         + "; make sure that it is a writable directory, or choose another one with --dir");
     }
 
-    private static MemberEndpoints member(final String endpoint) {
+    private static MemberAddress member(final String endpoint) {
         final int colon = endpoint.lastIndexOf(':');
-        return MemberEndpoints.of(endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
+        return MemberAddress.of(endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
     }
 
     /** Passes on the nodes' progress, that a node has stopped, and the evidence of a rollback that is a proof. */
@@ -468,17 +473,25 @@ public final class Sequencers {
         }
 
         @Override
+        public void onDriverLaunched(final Path aeronDirectory) {
+            SharedMemory.protect(aeronDirectory);
+        }
+
+        @Override
         public void onRollbackReplayed() {
             guard.stopIfCondemned(listener);
         }
 
         @Override
-        public void onStopped(final int member, final StopReason reason, final String message, final Throwable cause) {
+        public void onStopped(final int member, final Reason reason, final String message, final Throwable cause) {
+            if (cause instanceof CorruptFileException damaged) {
+                listener.onFatalFailure(FailureKind.DAMAGED, message + ": " + SequencerNode.describe(damaged), null);
+                return;
+            }
             final FailureKind kind = switch (reason) {
-                case CONFIGURATION, KEY_MISSING -> FailureKind.INVALID;
-                case IMPOSSIBLE_STATE ->
-                    cause instanceof DamagedFileException ? FailureKind.DAMAGED : FailureKind.INTERNAL;
-                case CLUSTER_LOST -> FailureKind.LOST;
+                case CONFIGURATION, DIRECTORY_OUTDATED -> FailureKind.INVALID;
+                case FILE_DAMAGED, SERVICE_FAILED -> FailureKind.INTERNAL;
+                case RESTART_REQUIRED, COMPONENT_LOST -> FailureKind.LOST;
             };
             listener.onFatalFailure(kind, message, cause);
         }

@@ -6,10 +6,10 @@ import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
-import io.fencegate.sequencer.login.Admission;
 import java.nio.file.Path;
 
 /**
@@ -26,7 +26,7 @@ public final class Admissions {
      * @param listener receives a notice when the credentials file changes
      * @throws AssemblyException INVALID if the file is missing, empty or accessible to others, or lacks the operator
      */
-    public static Admission ofSequencer(final Configuration configuration, final AssemblyListener listener) {
+    public static LoginConfig ofSequencer(final Configuration configuration, final AssemblyListener listener) {
         final Principal operator = configuration
                 .get(Settings.SEQUENCER_OPERATOR)
                 .map(Principal::new)
@@ -41,7 +41,7 @@ public final class Admissions {
                     "the operator has no credentials: sequencer.operator=" + operator.name()
                             + "; set sequencer.credentials.file");
         }
-        return new Admission(configuration.get(Settings.SEQUENCER_SESSIONS_MAX), credentials, operator);
+        return new LoginConfig(configuration.get(Settings.SEQUENCER_SESSIONS_MAX), credentials, operator);
     }
 
     /**
@@ -76,7 +76,7 @@ public final class Admissions {
     }
 
     /** Reports whether the sequencer requires a login, and who its operator is. */
-    public static void report(final Admission admission, final AssemblyListener listener) {
+    public static void report(final LoginConfig admission, final AssemblyListener listener) {
         if (admission.isAnonymous()) {
             listener.onNotice("sequencer authentication is off: any client can connect;"
                     + " set sequencer.credentials.file to require a login");

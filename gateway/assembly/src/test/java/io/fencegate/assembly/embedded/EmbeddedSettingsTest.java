@@ -5,15 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.role.Gateways;
 import io.fencegate.assembly.role.Sequencers;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.ThreadingConfig;
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.journal.JournalConfig;
-import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.sequencer.SequencerConfig;
-import io.fencegate.sequencer.login.Admission;
 import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.storage.Threading;
@@ -55,15 +56,21 @@ class EmbeddedSettingsTest {
 
     @Test
     void theSequencerHasTheLibrarysDefaults() {
-        final List<MemberEndpoints> nodes = List.of(MemberEndpoints.of("127.0.0.1", 14_002));
+        final List<MemberAddress> nodes = List.of(MemberAddress.of("127.0.0.1", 14_002));
         final Path aeron = Path.of("aeron");
         final SequencerConfig expected =
                 SequencerConfig.embedded(nodes, DATA, aeron, KEYS).get(0);
 
         final List<SequencerConfig> configs = Sequencers.configs(
-                EmbeddedSettings.of(IssuerRule.SEQUENCER), nodes, DATA, aeron, KEYS, Admission.ANONYMOUS);
+                EmbeddedSettings.of(IssuerRule.SEQUENCER), nodes, DATA, aeron, KEYS, LoginConfig.ANONYMOUS);
 
         // Thread factories are equal only to themselves.
-        assertEquals(expected, configs.get(0).withThreads(expected.load().threads()));
+        assertEquals(
+                expected,
+                configs.get(0)
+                        .withNode(node -> node.with(new ThreadingConfig(
+                                node.threading().idlePolicy(),
+                                expected.node().threading().factories(),
+                                node.threading().idleDecorator()))));
     }
 }

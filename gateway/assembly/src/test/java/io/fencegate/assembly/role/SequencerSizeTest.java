@@ -9,8 +9,8 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.Source;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.report.AssemblyException;
+import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.membership.Membership;
-import io.fencegate.sequencer.integrity.DamagedFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ class SequencerSizeTest {
         Files.writeString(Files.createDirectories(clusterOf(0)).resolve(Membership.FILE_NAME), "damaged");
 
         assertEquals(3, choose());
-        assertThrows(DamagedFileException.class, this::start);
+        assertThrows(CorruptFileException.class, this::start);
     }
 
     private int start(final String... settings) {

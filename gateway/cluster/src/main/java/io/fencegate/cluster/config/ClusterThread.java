@@ -1,6 +1,9 @@
 package io.fencegate.cluster.config;
 
-/** The threads of a cluster node. */
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The threads of a cluster node, in the order in which cores are assigned: latency-critical threads first. */
 public enum ClusterThread {
     /** The Aeron media driver. */
     DRIVER("driver"),
@@ -16,6 +19,10 @@ public enum ClusterThread {
     COPY("copy"),
     /** Resolves the members' host names. */
     LOOKUP("lookup");
+
+    /** The labels of all threads, in declaration order. */
+    public static final List<String> LABELS =
+            Stream.of(values()).map(ClusterThread::label).toList();
 
     private final String label;
 

@@ -2,6 +2,7 @@ package io.fencegate.cluster.config;
 
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.IntStream;
 
 /**
  * The host and five UDP ports of a cluster member. Clients use the ingress port. The others carry traffic between
@@ -25,6 +26,9 @@ public record MemberAddress(
         int catchupPort,
         int archivePort,
         String bindHost) {
+    /** The number of ports that each member needs. */
+    public static final int PORTS = 5;
+
     private static final int PORT_MAX = 65_535;
 
     /** Creates the address of a member that binds its ports on {@code host}. */
@@ -58,6 +62,18 @@ public record MemberAddress(
                 }
             }
         }
+    }
+
+    /** Returns an address on five consecutive ports, the first of which is for ingress. */
+    public static MemberAddress of(final String host, final int firstPort) {
+        return new MemberAddress(host, firstPort, firstPort + 1, firstPort + 2, firstPort + 3, firstPort + 4);
+    }
+
+    /** Returns the addresses of members on consecutive ports of one host. */
+    public static List<MemberAddress> inARow(final String host, final int firstPort, final int members) {
+        return IntStream.range(0, members)
+                .mapToObj(member -> of(host, firstPort + member * PORTS))
+                .toList();
     }
 
     /**

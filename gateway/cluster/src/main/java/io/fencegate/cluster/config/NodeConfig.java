@@ -32,7 +32,9 @@ public record NodeConfig(
     /** Copies and validates the member list. */
     public NodeConfig {
         members = List.copyOf(members);
-        checkMembers(memberId, members.size());
+        final int size = members.size();
+        Ranges.check(size <= MEMBERS_MAX && size % 2 == 1, "members", size, "1, 3 or 5");
+        Ranges.check(memberId >= 0 && memberId < size, "memberId", memberId, "0 to " + (size - 1));
     }
 
     /** Creates the configuration of a node whose cluster never changes its members. */
@@ -47,21 +49,31 @@ public record NodeConfig(
         this(role, memberId, members, storage, timings, threading, maintenance, Topology.FIXED);
     }
 
-    /**
-     * Validates a cluster's size and a member's ID.
-     *
-     * @throws IllegalArgumentException if there are not 1, 3 or 5 members, or the ID is out of range
-     */
-    public static void checkMembers(final int memberId, final int members) {
-        Ranges.check(members <= MEMBERS_MAX && members % 2 == 1, "members", members, "1, 3 or 5");
-        Ranges.check(memberId >= 0 && memberId < members, "memberId", memberId, "0 to " + (members - 1));
-    }
-
     /** Returns a copy whose node binds its ports on another local address than it advertises. */
     public NodeConfig boundTo(final String bindHost) {
         final List<MemberAddress> bound = new ArrayList<>(members);
         bound.set(memberId, self().boundTo(bindHost));
         return new NodeConfig(role, memberId, bound, storage, timings, threading, maintenance, topology);
+    }
+
+    /** Returns a copy with other directories and durability. */
+    public NodeConfig with(final StorageConfig other) {
+        return new NodeConfig(role, memberId, members, other, timings, threading, maintenance, topology);
+    }
+
+    /** Returns a copy with other timings. */
+    public NodeConfig with(final ClusterTimings other) {
+        return new NodeConfig(role, memberId, members, storage, other, threading, maintenance, topology);
+    }
+
+    /** Returns a copy with other threading. */
+    public NodeConfig with(final ThreadingConfig other) {
+        return new NodeConfig(role, memberId, members, storage, timings, other, maintenance, topology);
+    }
+
+    /** Returns a copy with other maintenance settings. */
+    public NodeConfig with(final MaintenanceConfig other) {
+        return new NodeConfig(role, memberId, members, storage, timings, threading, other, topology);
     }
 
     /** Returns a copy with another topology. */

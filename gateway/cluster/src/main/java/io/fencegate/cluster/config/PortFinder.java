@@ -1,6 +1,7 @@
 package io.fencegate.cluster.config;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 
 /**
@@ -33,5 +34,10 @@ public final class PortFinder {
             CLAIMS.remove().close();
         }
         return claim.first();
+    }
+
+    /** Like {@link #inARow}, for the ports of a cluster's members. */
+    public static List<MemberAddress> members(final String host, final int members) {
+        return MemberAddress.inARow(host, inARow(host, members * MemberAddress.PORTS), members);
     }
 }

@@ -24,7 +24,7 @@ public record LoginConfig(int sessionsMax, Credentials credentials, Principal op
     public static final int SESSIONS_MAX_LIMIT = 10_000;
 
     /** No login, with the default session limit. */
-    static final LoginConfig ANONYMOUS = anonymous(SESSIONS_MAX_DEFAULT);
+    public static final LoginConfig ANONYMOUS = anonymous(SESSIONS_MAX_DEFAULT);
 
     /**
      * Validates the values.
@@ -47,12 +47,12 @@ public record LoginConfig(int sessionsMax, Credentials credentials, Principal op
      * @return the settings
      * @throws IllegalArgumentException if a value is out of range
      */
-    static LoginConfig anonymous(final int sessionsMax) {
+    public static LoginConfig anonymous(final int sessionsMax) {
         return new LoginConfig(sessionsMax, CredentialBook.NONE, Principal.ANONYMOUS);
     }
 
     /** {@return whether clients are admitted without logging in} */
-    boolean isAnonymous() {
+    public boolean isAnonymous() {
         return credentials.book().isEmpty();
     }
 }

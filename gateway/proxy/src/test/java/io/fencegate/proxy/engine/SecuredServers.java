@@ -6,8 +6,11 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.link.ClientDriverDirectories;
+import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.cluster.driver.WakingDriver;
+import io.fencegate.cluster.login.LoginConfig;
+import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.fence.GatewayScope;
@@ -18,11 +21,8 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalConfig;
-import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
-import io.fencegate.sequencer.login.Admission;
-import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
@@ -49,8 +49,8 @@ public final class SecuredServers implements AutoCloseable {
 
     private static final String HOST = "127.0.0.1";
 
-    private final PortReservation ports = PortReservation.udp(HOST, 4 + MemberEndpoints.PORTS);
-    private final List<MemberEndpoints> members = List.of(MemberEndpoints.of(HOST, ports.first() + 4));
+    private final PortReservation ports = PortReservation.udp(HOST, 4 + MemberAddress.PORTS);
+    private final List<MemberAddress> members = List.of(MemberAddress.of(HOST, ports.first() + 4));
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final SequencerCluster sequencer;
     private final MediaDriver driver;
@@ -80,7 +80,7 @@ public final class SecuredServers implements AutoCloseable {
         final SequencerConfig node = SequencerConfig.embedded(members, directory.resolve("sequencer"), aeron, keys)
                 .get(0)
                 .withGrantDelayMs(grantDelayMs)
-                .withAdmission(new Admission(Admission.SESSIONS_MAX_DEFAULT, atSequencer, Principal.ANONYMOUS));
+                .with(new LoginConfig(LoginConfig.SESSIONS_MAX_DEFAULT, atSequencer, Principal.ANONYMOUS));
         sequencer = SequencerCluster.launch(List.of(node), (member, reason, details, cause) -> failures.add(details));
         final MediaDriver.Context context = ClientDriverDirectories.newContext(directory)
                 .aeronDirectoryName(aeron.toString())
@@ -104,7 +104,7 @@ public final class SecuredServers implements AutoCloseable {
                 atGateway,
                 new GatewayScope(IssuerRule.SEQUENCER, new Partition(0, partitions), true));
         gateway = Gateway.launch(config, floor, (agent, cause) -> failures.add(agent + ": " + cause));
-        Await.until(() -> sequencer.nodes().get(0).readiness() == Readiness.READY);
+        Await.until(() -> sequencer.nodes().get(0).readiness() == NodeState.READY);
     }
 
     private String address(final int index) {
@@ -123,7 +123,7 @@ public final class SecuredServers implements AutoCloseable {
     public ClientConfig clientConfig() {
         final String udp = "aeron:udp?endpoint=" + address(2) + "|control=" + address(3);
         return ClientConfig.of(driver.aeronDirectoryName())
-                .withSequencer(MemberEndpoints.ingressEndpoints(members))
+                .withSequencer(MemberAddress.ingressEndpoints(members))
                 .withGateway(partitions == 1 ? "aeron:ipc" : "aeron:ipc;" + udp);
     }
 

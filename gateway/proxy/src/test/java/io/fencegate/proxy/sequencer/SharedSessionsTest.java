@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.fencegate.client.link.HostSource;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.relay.StreamKind;
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginVerifier;
 import io.fencegate.proxy.engine.SecuredServers;
-import io.fencegate.sequencer.login.Admission;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ class SharedSessionsTest {
     @Test
     void servesMoreClientsThanTheSequencerHasSessions() {
         final List<StreamClient> clients = new ArrayList<>();
-        for (int i = 0; i < 4 * Admission.SESSIONS_MAX_DEFAULT; i++) {
+        for (int i = 0; i < 4 * LoginConfig.SESSIONS_MAX_DEFAULT; i++) {
             clients.add(connect(ALICE, 1000 + i));
         }
         for (int i = 0; i < clients.size(); i++) {

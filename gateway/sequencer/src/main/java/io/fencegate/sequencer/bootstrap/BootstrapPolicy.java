@@ -3,7 +3,7 @@ package io.fencegate.sequencer.bootstrap;
 import java.util.function.Supplier;
 
 /**
- * Internal: how a host lets a new cluster form. {@link #get} returns why none may form now, or an empty string.
+ * How a host lets a new cluster form. {@link #get} returns why none may form now, or an empty string.
  *
  * <p>Any thread calls it.
  */

@@ -1,8 +1,7 @@
 package io.fencegate.sequencer.bootstrap;
 
 import io.aeron.cluster.service.Cluster;
-import io.fencegate.sequencer.bootstrap.IncompatibleNodeException.Mismatch;
-import io.fencegate.sequencer.charter.LeaseSettings;
+import io.fencegate.cluster.IncompatibleNodeException;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import java.util.stream.IntStream;
 
@@ -126,7 +125,6 @@ public final class BootstrapTracker {
     /** Returns the exception for a configuration mismatch. Its message lists this node's values. */
     public IncompatibleNodeException mismatchError() {
         return new IncompatibleNodeException(
-                Mismatch.CONFIGURATION,
                 "this node's settings differ from the cluster's bootstrap configuration: " + config
                         + "; use the same settings as the other nodes, or create a new cluster. To change the"
                         + " limits of an existing cluster, use fencegate limits");

@@ -1,6 +1,7 @@
 package io.fencegate.sequencer.bootstrap;
 
 import io.aeron.cluster.service.Cluster;
+import io.fencegate.cluster.IncompatibleNodeException;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -141,7 +142,6 @@ public final class FeatureLevel {
     public void raise(final int logged) {
         if (logged > SUPPORTED) {
             throw new IncompatibleNodeException(
-                    IncompatibleNodeException.Mismatch.CONFIGURATION,
                     "the cluster uses features that this release cannot apply: featureLevel=" + logged + " supported="
                             + SUPPORTED + "; upgrade this node to the release of the other members");
         }

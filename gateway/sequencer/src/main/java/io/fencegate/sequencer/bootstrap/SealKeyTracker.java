@@ -1,10 +1,10 @@
 package io.fencegate.sequencer.bootstrap;
 
 import io.aeron.cluster.service.Cluster;
+import io.fencegate.cluster.IncompatibleNodeException;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
-import io.fencegate.sequencer.bootstrap.IncompatibleNodeException.Mismatch;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -145,7 +145,6 @@ public final class SealKeyTracker {
 
     private static IncompatibleNodeException missingKeyError(final String name, final String detail) {
         return new IncompatibleNodeException(
-                Mismatch.KEY,
                 "the cluster seals with a key that this node does not have: fingerprint=" + name + " " + detail
                         + "; copy it into this node's key file (seal.key.file), and start the node again");
     }

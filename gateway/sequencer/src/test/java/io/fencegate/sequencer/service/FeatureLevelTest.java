@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.IncompatibleNodeException;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.TokenClock;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
-import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import java.util.List;
 import org.junit.jupiter.api.Test;

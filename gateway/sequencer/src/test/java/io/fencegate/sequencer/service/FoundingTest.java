@@ -7,11 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.IncompatibleNodeException;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
-import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
-import io.fencegate.sequencer.bootstrap.IncompatibleNodeException.Mismatch;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,7 +77,7 @@ class FoundingTest {
         final IncompatibleNodeException stopped =
                 assertThrows(IncompatibleNodeException.class, () -> fixture.fire(others, 1001));
 
-        assertEquals(Mismatch.CONFIGURATION, stopped.mismatch());
+        assertTrue(stopped.getMessage().contains("configuration"), stopped.getMessage());
         assertTrue(
                 stopped.getMessage()
                         .startsWith("this node's settings differ from the cluster's bootstrap configuration: members=1"
@@ -128,7 +127,7 @@ class FoundingTest {
                 () -> new ServiceFixture(1, new BootstrapConfig(1, 200, ServiceFixture.LIMITS))
                         .startFrom(snapshot, fixture.logPosition()));
 
-        assertEquals(Mismatch.CONFIGURATION, stopped.mismatch());
+        assertTrue(stopped.getMessage().contains("configuration"), stopped.getMessage());
         assertTrue(stopped.getMessage().contains("tickMs=200"), stopped::getMessage);
     }
 

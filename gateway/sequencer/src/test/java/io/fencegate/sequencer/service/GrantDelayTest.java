@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.IncompatibleNodeException;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
-import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
-import io.fencegate.sequencer.charter.LeaseSettings;
+import io.fencegate.sequencer.bootstrap.LeaseSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -6,13 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.IncompatibleNodeException;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.SealKey.Action;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
-import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
-import io.fencegate.sequencer.bootstrap.IncompatibleNodeException.Mismatch;
 import io.fencegate.sequencer.snapshot.SnapshotAdapter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -69,7 +68,7 @@ class KeyRotationTest {
                 IncompatibleNodeException.class,
                 () -> List.copyOf(other.timers.keySet()).forEach(id -> fixture.fire(id, 1000)));
 
-        assertEquals(Mismatch.KEY, stopped.mismatch());
+        assertTrue(stopped.getMessage().contains("a key that this node does not have"), stopped.getMessage());
         final String name = String.format("%016x", ONE.fingerprint()).substring(0, 15) + "?";
         assertTrue(stopped.getMessage().contains("fingerprint=" + name + " keysInFile=1"), stopped::getMessage);
     }
@@ -214,7 +213,7 @@ class KeyRotationTest {
         final IncompatibleNodeException stopped =
                 assertThrows(IncompatibleNodeException.class, () -> change(fixture, Action.ADD, TWO, ONE, 1));
 
-        assertEquals(Mismatch.KEY, stopped.mismatch());
+        assertTrue(stopped.getMessage().contains("a key that this node does not have"), stopped.getMessage());
         assertTrue(stopped.getMessage().contains(String.format("fingerprint=%016x ", TWO.fingerprint())));
         assertEquals(1, stopped.getMessage().lines().count());
         assertEquals(2, reads[0]);
@@ -248,7 +247,7 @@ class KeyRotationTest {
         request = 0;
         final IncompatibleNodeException stopped =
                 assertThrows(IncompatibleNodeException.class, () -> rotated(SealKey.Source.of(TWO)));
-        assertEquals(Mismatch.KEY, stopped.mismatch());
+        assertTrue(stopped.getMessage().contains("a key that this node does not have"), stopped.getMessage());
 
         final ServiceFixture behind =
                 new ServiceFixture(SealKey.Source.of(TWO)).startFrom(first.snapshot(), first.logPosition());

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.fencegate.cluster.IncompatibleNodeException;
 import io.fencegate.cluster.login.SessionPrincipal;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LimitChange;
-import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.IncompatibleNodeException;
 import io.fencegate.core.grant.Token;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
-import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
 import io.fencegate.sequencer.snapshot.SnapshotException;
 import java.util.Arrays;
 import java.util.List;

@@ -7,11 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Publication;
+import io.fencegate.cluster.IncompatibleNodeException;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.lease.command.LeaseLimits;
-import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
-import io.fencegate.sequencer.bootstrap.IncompatibleNodeException.Mismatch;
 import io.fencegate.sequencer.snapshot.SnapshotException;
 import java.util.List;
 import java.util.Map;
@@ -188,7 +187,7 @@ class SequencerServiceTest {
         final IncompatibleNodeException changed = assertThrows(
                 IncompatibleNodeException.class,
                 () -> new ServiceFixture(1, others).startFrom(snapshot, fixture.logPosition()));
-        assertEquals(Mismatch.CONFIGURATION, changed.mismatch());
+        assertTrue(changed.getMessage().contains("configuration"), changed.getMessage());
         assertTrue(changed.getMessage().contains("answersPerClient=9"), changed::getMessage);
     }
 

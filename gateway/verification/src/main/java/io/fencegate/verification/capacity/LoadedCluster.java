@@ -3,11 +3,12 @@ package io.fencegate.verification.capacity;
 import io.aeron.Aeron;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.client.EgressListener;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.sequencer.FreePorts;
-import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.SequencerNode;
+import io.fencegate.sequencer.bootstrap.LeaseSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,8 +37,8 @@ final class LoadedCluster implements AutoCloseable {
 
     LoadedCluster(final Load load, final int size, final Path directory) {
         this.load = load;
-        final List<MemberEndpoints> members = FreePorts.find("localhost", size);
-        ingressEndpoints = MemberEndpoints.ingressEndpoints(members);
+        final List<MemberAddress> members = PortFinder.members("localhost", size);
+        ingressEndpoints = MemberAddress.ingressEndpoints(members);
         for (int i = 0; i < size; i++) {
             configs.add(SequencerConfig.deployed(
                             i,
@@ -45,7 +46,7 @@ final class LoadedCluster implements AutoCloseable {
                             directory.resolve("node" + i),
                             directory.resolve("aeron" + i),
                             SealKey.Source.of())
-                    .withLimits(load.limits()));
+                    .with(new LeaseSettings(load.limits(), SealKey.Source.of())));
         }
     }
 

@@ -2,16 +2,16 @@ package io.fencegate.verification.flips;
 
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.cluster.integrity.CommitMark;
+import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.sequencer.FreePorts;
-import io.fencegate.sequencer.MemberEndpoints;
-import io.fencegate.sequencer.NodeStorage;
 import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.SequencerNode;
-import io.fencegate.sequencer.integrity.DamagedFileException;
-import io.fencegate.sequencer.upkeep.Readiness;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.verification.harness.JournalDirectories;
 import io.fencegate.verification.harness.ResultLine;
 import java.io.IOException;
@@ -82,7 +82,8 @@ final class SequencerFlips {
 
     /** Returns the directory as a kill leaves it, and as a stop does: two terms, a snapshot and a log after it. */
     private List<DirectoryImage> record(final SequencerConfig config) throws IOException {
-        try (SequencerNode node = launch(config.withUpkeep(UpkeepConfig.DEFAULT.withSnapshotLength(SNAPSHOT_LENGTH)));
+        try (SequencerNode node = launch(config.withNode(
+                        base -> base.with(MaintenanceConfig.DEFAULT.withSnapshotLength(SNAPSHOT_LENGTH))));
                 FencegateClient client = connect(node, config)) {
             // An entry takes more than 100 bytes of log.
             acquire(client, SNAPSHOT_LENGTH / 100);
@@ -113,7 +114,7 @@ final class SequencerFlips {
             startAndCompare(damage.folder(), config);
             count.harmless++;
         } catch (final RuntimeException failed) {
-            if (failed instanceof DamagedFileException
+            if (failed instanceof CorruptFileException
                     && Stream.of(damage.file().split(" ")).anyMatch(failed.getMessage()::contains)) {
                 count.found++;
             } else {
@@ -144,9 +145,9 @@ final class SequencerFlips {
     }
 
     private FencegateClient connect(final SequencerNode node, final SequencerConfig config) {
-        await(() -> node.readiness() == Readiness.READY);
+        await(() -> node.readiness() == NodeState.READY);
         return FencegateClient.connect(ClientConfig.of(config.aeronDirectory().toString())
-                .withSequencer(MemberEndpoints.ingressEndpoints(config.members())));
+                .withSequencer(MemberAddress.ingressEndpoints(config.node().members())));
     }
 
     private void await(final BooleanSupplier condition) {
@@ -161,10 +162,10 @@ final class SequencerFlips {
 
     private static SequencerConfig config(final Path root) {
         final SequencerConfig config = SequencerConfig.embedded(
-                        FreePorts.find("localhost", 1), root, root.resolve("aeron"), SealKey.Source.of())
+                        PortFinder.members("localhost", 1), root, root.resolve("aeron"), SealKey.Source.of())
                 .get(0);
-        return config.withStorage(
-                new NodeStorage(config.directory(), config.aeronDirectory(), 0, NodeStorage.SEGMENT_LENGTH_MIN));
+        return config.withNode(base -> base.with(
+                new StorageConfig(config.directory(), config.aeronDirectory(), 0, StorageConfig.SEGMENT_LENGTH_MIN)));
     }
 
     private static long commitMark(final SequencerConfig config) {

@@ -17,6 +17,8 @@ import io.fencegate.client.lease.PendingLease;
 import io.fencegate.client.lease.WatchListener;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.session.lease.LeaseEvent;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.access.Right;
@@ -27,8 +29,8 @@ import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginRefusal;
 import io.fencegate.core.login.LoginVerifier;
 import io.fencegate.sequencer.SequencerCluster;
+import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.counters.SequencerCounters;
-import io.fencegate.sequencer.login.Admission;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,7 +82,7 @@ class AccessTest {
 
     @Test
     void twoPrincipalsDoWhatTheyMayAndNothingElse() {
-        launch(new Admission(20, BOOK, new Principal("root")));
+        launch(new LoginConfig(20, BOOK, new Principal("root")));
         final FencegateClient root = connect("root");
         final FencegateClient alice = connect("alice");
         final FencegateClient bob = connect("bob");
@@ -119,7 +121,7 @@ class AccessTest {
 
     @Test
     void whoMayNotWatchAnyMoreIsToldOfAGapAndThenThatItIsRefused() {
-        launch(new Admission(20, BOOK, new Principal("root")));
+        launch(new LoginConfig(20, BOOK, new Principal("root")));
         final FencegateClient root = connect("root");
         final FencegateClient alice = connect("alice");
         final AccessRule watch = new AccessRule("alice", "orders/", Right.WATCH.bit());
@@ -139,7 +141,7 @@ class AccessTest {
 
     @Test
     void whoDoesNotShowItsSecretIsNotLetInAndToldSoAtOnce() {
-        launch(new Admission(20, BOOK, Principal.ANONYMOUS));
+        launch(new LoginConfig(20, BOOK, Principal.ANONYMOUS));
         final FencegateClient alice = connect("alice");
         final Grant grant = alice.acquire("orders", TTL, Duration.ZERO).grant();
 
@@ -156,14 +158,14 @@ class AccessTest {
 
     @Test
     void aClientThatRequiresTheServerSignatureRefusesASequencerWithoutCredentials() {
-        launch(Admission.anonymous(10));
+        launch(LoginConfig.anonymous(10));
 
         assertEquals(LoginRefusal.WRONG_CREDENTIALS, refusalOf(connect(config("alice"))));
     }
 
     @Test
     void whereNobodyLogsInEverybodyMayDoEverythingAndNoMoreComeInThanMay() {
-        launch(Admission.anonymous(2));
+        launch(LoginConfig.anonymous(2));
         final FencegateClient first = connect(base());
         first.acquire("a", TTL, Duration.ZERO);
         final FencegateClient second = connect(base().withCredentials("alice", secret("alice")));
@@ -183,7 +185,7 @@ class AccessTest {
 
     @Test
     void aLostSessionLosesNeitherAPlaceInTheQueueNorAWatch() {
-        launch(new Admission(20, BOOK, new Principal("root")));
+        launch(new LoginConfig(20, BOOK, new Principal("root")));
         final MediaDriver other = driver("other");
         clients.add(other);
         final FencegateClient holder = connect(elsewhere(other).withCredentials("root", secret("root")));
@@ -213,13 +215,16 @@ class AccessTest {
         assertFalse(second.isDone());
     }
 
-    private void launch(final Admission admission) {
+    private void launch(final LoginConfig admission) {
         sequencer = SequencerCluster.launch(
-                1,
-                directory.resolve("sequencer"),
-                directory.resolve("sequencer-aeron"),
-                SealKey.Source.of(),
-                admission,
+                SequencerConfig.embedded(
+                                PortFinder.members("localhost", 1),
+                                directory.resolve("sequencer"),
+                                directory.resolve("sequencer-aeron"),
+                                SealKey.Source.of())
+                        .stream()
+                        .map(config -> config.with(admission))
+                        .toList(),
                 (member, reason, fact, cause) -> failures.add(fact));
         assertTrue(sequencer.awaitLeader(TimeUnit.SECONDS.toMillis(SECONDS_MAX)));
     }

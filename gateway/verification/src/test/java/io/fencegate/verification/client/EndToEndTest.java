@@ -18,6 +18,7 @@ import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.session.lease.HeldLease;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Ticket;
@@ -26,6 +27,7 @@ import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.sequencer.SequencerCluster;
+import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.checker.Properties;
@@ -84,9 +86,11 @@ class EndToEndTest {
     @BeforeAll
     static void startSequencer() {
         sequencer = SequencerCluster.launch(
-                1,
-                shared.resolve("sequencer"),
-                SealKey.Source.of(KEY),
+                SequencerConfig.embedded(
+                        PortFinder.members("localhost", 1),
+                        shared.resolve("sequencer"),
+                        shared.resolve("sequencer-aeron"),
+                        SealKey.Source.of(KEY)),
                 (member, reason, fact, cause) -> FAILURES.add(fact));
     }
 

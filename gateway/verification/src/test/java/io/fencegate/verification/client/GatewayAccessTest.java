@@ -12,6 +12,7 @@ import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Grant;
@@ -21,7 +22,6 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginVerifier;
 import io.fencegate.journal.Floor;
-import io.fencegate.sequencer.FreePorts;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.storage.admission.Endpoints;
@@ -61,7 +61,7 @@ class GatewayAccessTest {
     @BeforeEach
     void start() {
         driver = SmallServers.driver(directory.resolve("aeron"));
-        final int port = FreePorts.inARow("localhost", 2);
+        final int port = PortFinder.inARow("localhost", 2);
         final String requests = "localhost:" + port;
         final String answers = "localhost:" + (port + 1);
         udp = "aeron:udp?endpoint=" + requests + "|control=" + answers;

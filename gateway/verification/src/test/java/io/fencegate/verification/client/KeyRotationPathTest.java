@@ -19,6 +19,8 @@ import io.fencegate.client.lease.LeaseListener;
 import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.client.session.keys.LiveKeys;
 import io.fencegate.client.session.lease.LeaseLoss;
+import io.fencegate.cluster.NodeListener.Reason;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
@@ -27,7 +29,7 @@ import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.Floor;
 import io.fencegate.sequencer.SequencerCluster;
-import io.fencegate.sequencer.service.StopListener.StopReason;
+import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.storage.Gateway;
 import io.fencegate.verification.parts.SmallServers;
 import java.nio.file.Path;
@@ -60,7 +62,7 @@ class KeyRotationPathTest {
     private Path directory;
 
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
-    private final Queue<StopReason> stops = new ConcurrentLinkedQueue<>();
+    private final Queue<Reason> stops = new ConcurrentLinkedQueue<>();
 
     /** What the file of the nodes holds, and what that of the gateway has of it that is not retired. */
     private volatile List<SealKey> all = List.of(ONE);
@@ -138,7 +140,7 @@ class KeyRotationPathTest {
         all = List.of(TWO);
         launchSequencer();
         await(() -> !stops.isEmpty());
-        assertEquals(StopReason.KEY_MISSING, stops.remove());
+        assertEquals(Reason.CONFIGURATION, stops.remove());
         sequencer.close();
         assertEquals(1, failures.size());
         final String fact = failures.remove();
@@ -164,10 +166,11 @@ class KeyRotationPathTest {
 
     private void launchSequencer() {
         sequencer = SequencerCluster.launch(
-                1,
-                directory.resolve("sequencer"),
-                directory.resolve("memory"),
-                () -> all,
+                SequencerConfig.embedded(
+                        PortFinder.members("localhost", 1),
+                        directory.resolve("sequencer"),
+                        directory.resolve("memory"),
+                        () -> all),
                 (member, reason, fact, cause) -> {
                     failures.add(fact);
                     stops.add(reason);

@@ -1,16 +1,15 @@
 package io.fencegate.verification.parts;
 
+import io.fencegate.cluster.config.ClusterTimings;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.config.StorageConfig;
+import io.fencegate.cluster.config.ThreadingConfig;
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.core.lease.command.LeaseLimits;
-import io.fencegate.sequencer.FreePorts;
-import io.fencegate.sequencer.IdleMode;
-import io.fencegate.sequencer.MemberEndpoints;
-import io.fencegate.sequencer.NodeStorage;
 import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.SequencerNode;
-import io.fencegate.sequencer.SequencerTimings;
-import io.fencegate.sequencer.charter.LeaseSettings;
-import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,10 +31,10 @@ import org.agrona.IoUtil;
  * what its disk held before. One thread.
  */
 public final class Nodes implements AutoCloseable {
-    private static final SequencerTimings TIMINGS = new SequencerTimings(50, 500, 200, 1000, 10_000, 20);
+    private static final ClusterTimings TIMINGS = new ClusterTimings(50, 500, 200, 1000, 10_000);
     private static final int SESSIONS_MAX = 50;
 
-    private final List<MemberEndpoints> members = new ArrayList<>();
+    private final List<MemberAddress> members = new ArrayList<>();
     private final Queue<String> stops = new ConcurrentLinkedQueue<>();
     private final SequencerNode[] nodes;
     private final Path directory;
@@ -44,16 +43,16 @@ public final class Nodes implements AutoCloseable {
     public Nodes(final int size, final Path directory, final SealKey.Source keys) {
         this.directory = directory;
         this.keys = keys;
-        final int portBase = FreePorts.inARow("localhost", size * MemberEndpoints.PORTS);
+        final int portBase = PortFinder.inARow("localhost", size * MemberAddress.PORTS);
         for (int i = 0; i < size; i++) {
-            members.add(MemberEndpoints.of("localhost", portBase + i * MemberEndpoints.PORTS));
+            members.add(MemberAddress.of("localhost", portBase + i * MemberAddress.PORTS));
         }
         nodes = new SequencerNode[size];
         startAll();
     }
 
     public String ingressEndpoints() {
-        return MemberEndpoints.ingressEndpoints(members);
+        return MemberAddress.ingressEndpoints(members);
     }
 
     public Path aeronDirectory(final int memberId) {
@@ -146,15 +145,18 @@ public final class Nodes implements AutoCloseable {
     }
 
     private SequencerConfig config(final int memberId) {
-        return new SequencerConfig(
-                memberId,
-                members,
-                NodeStorage.of(
-                        disk(memberId), directory.resolveSibling(directory.getFileName() + "-aeron" + memberId), 0),
-                TIMINGS,
-                new SequencerConfig.Load(IdleMode.SLEEP, SESSIONS_MAX),
-                new LeaseSettings(LeaseLimits.DEFAULT, keys),
-                UpkeepConfig.DEFAULT);
+        return SequencerConfig.of(
+                        memberId,
+                        members,
+                        StorageConfig.of(
+                                disk(memberId),
+                                directory.resolveSibling(directory.getFileName() + "-aeron" + memberId),
+                                0),
+                        TIMINGS,
+                        keys)
+                .withNode(node -> node.with(ThreadingConfig.of(IdlePolicy.SLEEP)))
+                .with(LoginConfig.anonymous(SESSIONS_MAX))
+                .withTickMs(20);
     }
 
     private static void copy(final Path from, final Path to) {

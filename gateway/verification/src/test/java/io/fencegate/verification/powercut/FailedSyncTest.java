@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.cluster.aeron.files.DirectoryCheck;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.cluster.integrity.CommitMark;
 import io.fencegate.codecs.internal.LostBlocks;
 import io.fencegate.core.grant.SealKey;
@@ -18,7 +19,6 @@ import io.fencegate.journal.JournalVerifier;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecoveryHandler;
-import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.SequencerNode;
 import io.fencegate.testsupport.Await;
@@ -181,7 +181,7 @@ class FailedSyncTest {
         final SequencerNode node = launch(disk.files().resolve("stopped"));
         try {
             final String stop = Await.value(stops::poll, () -> "errors=" + node.errors());
-            assertTrue(stop.matches("IMPOSSIBLE_STATE .*a sync failed.*"), stop);
+            assertTrue(stop.matches("SERVICE_FAILED .*a sync failed.*"), stop);
         } finally {
             disk.recover();
             CloseHelper.quietClose(node);
@@ -192,7 +192,7 @@ class FailedSyncTest {
         return SequencerNode.launch(
                 SequencerConfig.deployed(
                         0,
-                        FreePorts.find("localhost", 1),
+                        PortFinder.members("localhost", 1),
                         node,
                         directory.resolve("aeron-" + node.getFileName()),
                         SealKey.Source.of(SealKey.parse("000102030405060708090a0b0c0d0e0f"))),

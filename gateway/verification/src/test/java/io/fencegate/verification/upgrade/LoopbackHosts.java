@@ -6,8 +6,8 @@ import io.fencegate.app.Fencegate;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.harness.SelfSigned;
-import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
@@ -38,7 +38,7 @@ public final class LoopbackHosts {
     private static final long READY_TIMEOUT_MS = 240_000;
 
     private final ChildProcess[] processes = new ChildProcess[COUNT];
-    private final int port = FreePorts.inARow(ADDRESS, PORTS);
+    private final int port = PortFinder.inARow(ADDRESS, PORTS);
     private final int count;
     private final String members;
     private final String proxies;

@@ -10,7 +10,6 @@ import io.fencegate.cluster.aeron.ClusterInternals;
 import io.fencegate.cluster.rules.QuorumTracker;
 import java.util.Arrays;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -34,18 +33,14 @@ public final class StaleLeaderFilter {
     private final NewLeadershipTermDecoder announcement = new NewLeadershipTermDecoder();
     private final ConsensusModule.Context consensus;
     private final long[] refusedTerms;
-    private final BooleanSupplier doLeadersStepDown;
 
     /**
      * Creates a filter for the module with that context.
      *
      * @param members the size of the cluster
-     * @param doLeadersStepDown false while a refused leader may carry on, which would shut this member out for its term
      */
-    public StaleLeaderFilter(
-            final ConsensusModule.Context consensus, final int members, final BooleanSupplier doLeadersStepDown) {
+    public StaleLeaderFilter(final ConsensusModule.Context consensus, final int members) {
         this.consensus = consensus;
-        this.doLeadersStepDown = doLeadersStepDown;
         refusedTerms = new long[members];
         Arrays.fill(refusedTerms, QuorumTracker.NO_TERM);
     }
@@ -94,9 +89,6 @@ public final class StaleLeaderFilter {
         announcement.wrapAndApplyHeader(buffer, offset, header);
         final int leader = announcement.leaderMemberId();
         final long voteTerm = consensus.nodeStateFile().candidateTerm().candidateTermId();
-        return announcement.leadershipTermId() < voteTerm
-                && leader >= 0
-                && leader < refusedTerms.length
-                && doLeadersStepDown.getAsBoolean();
+        return announcement.leadershipTermId() < voteTerm && leader >= 0 && leader < refusedTerms.length;
     }
 }

@@ -25,14 +25,13 @@ class StaleLeaderFilterTest {
 
     private ElectionFixture member;
     private StaleLeaderFilter filter;
-    private boolean doLeadersStepDown = true;
 
     @BeforeEach
     void vote(@TempDir final Path directory) throws IOException {
         member = new ElectionFixture(directory);
         member.context().nodeStateFile().updateCandidateTermId(VOTE_TERM, 0, 0);
         member.startElection();
-        filter = new StaleLeaderFilter(member.context(), ElectionFixture.MEMBERS, () -> doLeadersStepDown);
+        filter = new StaleLeaderFilter(member.context(), ElectionFixture.MEMBERS);
     }
 
     @AfterEach
@@ -66,15 +65,6 @@ class StaleLeaderFilterTest {
 
         assertEquals(ElectionState.CANVASS, member.state());
         assertEquals(VOTE_TERM, filter.takeRefusedTerm(LEADER));
-    }
-
-    @Test
-    void aLeaderThatWouldNotStepDownIsJoined() {
-        doLeadersStepDown = false;
-
-        receiveFiltered(announcement(VOTE_TERM - 1));
-
-        assertEquals(ElectionState.FOLLOWER_REPLAY, member.state());
     }
 
     @Test

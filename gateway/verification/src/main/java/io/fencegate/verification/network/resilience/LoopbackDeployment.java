@@ -7,8 +7,8 @@ import io.fencegate.assembly.config.Source;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.driver.SharedMemory;
 import io.fencegate.assembly.role.Creation;
+import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.PortFinder;
-import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.verification.harness.JournalDirectories;
 import io.fencegate.verification.harness.deployment.Addresses;
 import io.fencegate.verification.harness.deployment.ClassPathDeployment;
@@ -44,10 +44,10 @@ final class LoopbackDeployment {
     private static final long COMMAND_TIMEOUT_MS = 10_000;
 
     private final Supervisor supervisor;
-    private final int portFirst = PortFinder.inARow(HOST, NODES * MemberEndpoints.PORTS + 2);
+    private final int portFirst = PortFinder.inARow(HOST, NODES * MemberAddress.PORTS + 2);
     private final Addresses nodeAddresses =
-            new Addresses(Collections.nCopies(NODES, HOST), portFirst, MemberEndpoints.PORTS);
-    private final Addresses gatewayAddress = new Addresses(List.of(HOST), portFirst + NODES * MemberEndpoints.PORTS, 0);
+            new Addresses(Collections.nCopies(NODES, HOST), portFirst, MemberAddress.PORTS);
+    private final Addresses gatewayAddress = new Addresses(List.of(HOST), portFirst + NODES * MemberAddress.PORTS, 0);
     private final ClassPathDeployment deployment;
     private final Path memory;
     private final List<SupervisedServer> nodes;

@@ -4,11 +4,11 @@ import io.aeron.Publication;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster.Role;
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
-import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.Retirement;
 import io.fencegate.sequencer.service.RollbackEvidence;
 import io.fencegate.sequencer.service.SequencerService;
@@ -114,7 +114,7 @@ final class SimulatedNode extends Actor {
                 new BootstrapConfig(cluster.resizes().members(), settings.tickMs(), settings.limits()),
                 settings.keys(),
                 counters,
-                new CounterMirror(index, Admission.SESSIONS_MAX_DEFAULT, counters));
+                new CounterMirror(index, LoginConfig.SESSIONS_MAX_DEFAULT, counters));
         service.proofs(found -> evidence = found);
         service.origin(
                 () -> Optional.ofNullable(snapshot == null ? cluster.resizes().origin() : null));

@@ -1,6 +1,6 @@
 package io.fencegate.verification.scenario.real;
 
-import io.fencegate.sequencer.FreePorts;
+import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.storage.admission.Endpoints;
 
 /**
@@ -17,7 +17,7 @@ record GatewayChannels(Endpoints endpoints, String channel, String requests, Str
     }
 
     static GatewayChannels udp() {
-        final int port = FreePorts.inARow("localhost", 2);
+        final int port = PortFinder.inARow("localhost", 2);
         final String endpoint = "localhost:" + port;
         final String control = "localhost:" + (port + 1);
         return new GatewayChannels(

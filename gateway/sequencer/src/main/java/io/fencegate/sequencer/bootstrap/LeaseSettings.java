@@ -1,11 +1,10 @@
-package io.fencegate.sequencer.charter;
+package io.fencegate.sequencer.bootstrap;
 
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
-import io.fencegate.sequencer.bootstrap.FeatureLevel;
 
 /**
- * Public API: the initial lease limits, the seal keys and the grant delay of a sequencer node.
+ * The initial lease limits, the seal keys and the grant delay of a sequencer node.
  *
  * <p>Immutable.
  *
@@ -14,7 +13,7 @@ import io.fencegate.sequencer.bootstrap.FeatureLevel;
  * @param keyFile the source of the seal keys; the log determines which are live. Without keys, grants are not sealed
  * @param grantDelayMs how long a new cluster withholds grants, so that the leases of a lost one end first; 0 to 48
  *     hours. The longest delay of any node applies. A cluster that exists ignores it
- * @param featureLevelMax internal: the highest feature level to which this node lets the cluster rise
+ * @param featureLevelMax  the highest feature level to which this node lets the cluster rise
  */
 public record LeaseSettings(LeaseLimits limits, SealKey.Source keyFile, long grantDelayMs, int featureLevelMax) {
     /** The longest grant delay, in milliseconds: twice the longest TTL. */
@@ -23,27 +22,7 @@ public record LeaseSettings(LeaseLimits limits, SealKey.Source keyFile, long gra
     /** The grant delay that covers every lease, in milliseconds: the longest TTL, and a minute for its holder to stop. */
     public static final long GRANT_DELAY_SAFE_MS = LeaseLimits.TTL_MAX_MS + 60_000;
 
-    /**
-     * Creates settings.
-     *
-     * @param limits the limits that the cluster is bootstrapped with
-     * @param keyFile the source of the seal keys
-     * @param grantDelayMs how long a new cluster withholds grants
-     * @throws IllegalArgumentException if the delay is out of range
-     */
-    public LeaseSettings(final LeaseLimits limits, final SealKey.Source keyFile, final long grantDelayMs) {
-        this(limits, keyFile, grantDelayMs, FeatureLevel.SUPPORTED);
-    }
-
-    /**
-     * Internal: creates settings that may hold back the feature level.
-     *
-     * @param limits the limits that the cluster is bootstrapped with
-     * @param keyFile the source of the seal keys
-     * @param grantDelayMs how long a new cluster withholds grants
-     * @param featureLevelMax the highest feature level to which this node lets the cluster rise
-     * @throws IllegalArgumentException if the delay or the level is out of range
-     */
+    /** Validates the delay and the level. */
     public LeaseSettings {
         if (featureLevelMax < FeatureLevel.HELD_MIN || featureLevelMax > FeatureLevel.SUPPORTED) {
             throw new IllegalArgumentException("this feature level cannot be held: featureLevelMax=" + featureLevelMax);
@@ -53,13 +32,8 @@ public record LeaseSettings(LeaseLimits limits, SealKey.Source keyFile, long gra
         }
     }
 
-    /**
-     * Creates settings without a grant delay.
-     *
-     * @param limits the limits that the cluster is bootstrapped with
-     * @param keyFile the source of the seal keys
-     */
+    /** Creates settings without a grant delay, which let the cluster rise to the newest feature level. */
     public LeaseSettings(final LeaseLimits limits, final SealKey.Source keyFile) {
-        this(limits, keyFile, 0);
+        this(limits, keyFile, 0, FeatureLevel.SUPPORTED);
     }
 }

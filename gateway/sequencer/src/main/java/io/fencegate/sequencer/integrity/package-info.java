@@ -1,2 +1,0 @@
-/** Public API: the exception for a damaged sequencer file. */
-package io.fencegate.sequencer.integrity;

@@ -1,2 +1,0 @@
-/** Public API: the login settings of a sequencer node. */
-package io.fencegate.sequencer.login;

@@ -1,2 +1,0 @@
-/** Internal: the positions of a node's log and snapshots. */
-package io.fencegate.sequencer.muster;
