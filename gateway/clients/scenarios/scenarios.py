@@ -295,9 +295,9 @@ def tls_and_logins(run: Run) -> None:
     trusting = run.client(f"fencegate+tls://{login}127.0.0.1:{port}?ca={certificate}&{identity}&timeout=45s")
     trusting.call("lock", run.name)
     client = run.client("")
-    # As some secret stores and shells write it: on one line, and in UTF-16.
+    # As some secret stores and shells write it: on one line, and with a byte order mark.
     joined, truncated = (servers.directory / f"{run.kind}.{suffix}" for suffix in ("joined", "truncated"))
-    joined.write_text((key.read_text().strip() + certificate.read_text()).replace("\n", " "), "utf-16")
+    joined.write_text((key.read_text().strip() + certificate.read_text()).replace("\n", " "), "utf-8-sig")
     truncated.write_text(certificate.read_text() + certificate.read_text()[:100])
     client.call("connect", url=f"fencegate+tls://{login}127.0.0.1:{port}?ca={joined}&cert={joined}")
     commented = servers.directory / f"{run.kind}.commented"
@@ -305,7 +305,10 @@ def tls_and_logins(run: Run) -> None:
     client.call("connect", url=f"fencegate+tls://{login}127.0.0.1:{port}?ca={commented}&{identity}")
     cluster_secret = servers.directory / f"{run.kind}.secret"
     cluster_secret.write_text("fencegate-secret 1\nkey 00\n")
+    utf16 = servers.directory / f"{run.kind}.utf16"
+    utf16.write_text(certificate.read_text(), "utf-16")
     for url, advice in {
+        f"tls://{login}127.0.0.1:{port}?ca={utf16}": "save it as UTF-8",
         f"tcp://{login}127.0.0.1:{port}?timeout=3s": "needs fencegate+tls://",
         f"tcp://127.0.0.1:{port}?credentials={cluster_secret}": "a cluster's secret file",
         anonymous: "Add credentials=FILE",
@@ -390,7 +393,7 @@ def rotated_login(run: Run) -> None:
     relay.secrets, relay.refusals = ["thi\u00a0rd".encode()], 0
     write = write_with_new_login()
     until(lambda: relay.refusals >= 3)
-    file.write_text("alice:thi\u00a0rd", "utf-16")
+    file.write_text("alice:thi\u00a0rd", "utf-8-sig")
     equal(client.result(write), 7)
     client.call("release", name)
     equal(client.call("holder", name), None)

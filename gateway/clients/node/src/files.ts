@@ -23,7 +23,7 @@ export function readFile(parameter: string, name: string, bytesMax: number): Tex
   if (bytes.length > bytesMax) {
     throw unusable({ parameter, path }, `has more than ${bytesMax} bytes`);
   }
-  const text = (pemOfDer(bytes) ?? decode(bytes)).replace(/\r\n?/g, "\n").replace(/^\uFEFF/gm, "");
+  const text = (pemOfDer(bytes) ?? bytes.toString()).replace(/\r\n?/g, "\n").replace(/^\uFEFF/gm, "");
   return { parameter, path, bytesMax, isRegular: status.isFile(), text };
 }
 
@@ -56,13 +56,4 @@ function readUpTo(path: string, limit: number): Buffer {
   } finally {
     closeSync(descriptor);
   }
-}
-
-/** PowerShell writes UTF-16. */
-function decode(bytes: Buffer): string {
-  const mark = bytes.length % 2 === 0 ? bytes.toString("hex", 0, 2) : "";
-  if (mark === "feff") {
-    return bytes.swap16().toString("utf16le");
-  }
-  return bytes.toString(mark === "fffe" ? "utf16le" : "utf8");
 }

@@ -89,7 +89,7 @@ function parse(file: TextFile): [name: string, secret: string] {
   }
   const [, name, secret] = /^([^:\p{Cc}\uFFFD]*):([^\p{Cc}\uFFFD]*)$/u.exec(lines.join("\n")) ?? [];
   if (name === undefined || secret === undefined) {
-    throw unusable(file, "must be UTF-8 or UTF-16, with one line of the form name:secret");
+    throw unusable(file, "must be UTF-8, not UTF-16 or Latin-1, with one line of the form name:secret");
   }
   return [name, secret];
 }

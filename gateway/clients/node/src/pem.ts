@@ -23,7 +23,7 @@ export function certificatesOf(file: TextFile): [string, ...string[]] {
     return certificate;
   });
   if (first === undefined) {
-    throw unusable(file, "has no certificate in PEM form, and is not a single one in DER form");
+    throw unusable(file, "has no certificate in PEM or DER form");
   }
   return [first, ...others];
 }
@@ -44,6 +44,9 @@ export function privateKeyOf(file: TextFile): KeyObject {
 }
 
 function blocksOf(file: TextFile): Block[] {
+  if (file.text.includes("\0")) {
+    throw unusable(file, "is not PEM in UTF-8 or a single value in DER; if it is in UTF-16, save it as UTF-8");
+  }
   const text = file.text.replace(COMMENT, "");
   const blocks = Array.from(text.matchAll(BLOCK), ([, label = "", body = ""]) => ({ label, body }));
   if ((text.match(MARKER)?.length ?? 0) !== 2 * blocks.length) {

@@ -36,8 +36,6 @@ const ENCODINGS = [
   (text) => text,
   (text) => `\uFEFF${text.replaceAll("\n", "\r\n")}`,
   (text) => text.replaceAll("\n", "\r"),
-  (text) => Buffer.from(`\uFEFF${text}`, "utf16le"),
-  (text) => Buffer.from(`\uFEFF${text}`, "utf16le").swap16(),
 ];
 
 test("durations have the grammar of the CLI", () => {
@@ -67,6 +65,17 @@ test("a login file may have any usual encoding and mode, and any secret that the
   }
 });
 
+test("a file in UTF-16 is refused with the cause", () => {
+  const utf16 = (text) => Buffer.from(`\uFEFF${text}`, "utf16le");
+  for (const query of [
+    `credentials=${fileOf(utf16("alice:secret"))}`,
+    `ca=${fileOf(utf16(ours.cert).swap16())}`,
+    `ca=${fileOf(Buffer.concat([Buffer.from(other.cert), utf16(ours.cert)]))}`,
+  ]) {
+    assert.throws(() => new Gate(`fencegate+tls://a?${query}`), /UTF-8.* UTF-16/);
+  }
+});
+
 test("joined PEM files lose no block", async (context) => {
   const { host } = await startProxy(context, { tls: mutualTls });
   const layouts = [" ", "\\n", "\n  "].map((lineBreak) => (text) => text.replaceAll("\n", lineBreak));
@@ -84,7 +93,7 @@ test("a DER file may hold one certificate or key", async (context) => {
     const key = fileOf(createPrivateKey(ours.key).export({ type, format: "der" }));
     await (await connect(`fencegate+tls://${host}?ca=${fileOf(raw)}&cert=${fileOf(raw)}&key=${key}`)).close();
   }
-  assert.throws(() => new Gate(`fencegate+tls://a?ca=${fileOf(Buffer.concat([raw, raw]))}`), /not a single one in DER/);
+  assert.throws(() => new Gate(`fencegate+tls://a?ca=${fileOf(Buffer.concat([raw, raw]))}`), /a single value in DER/);
 });
 
 test("an unusable PEM file is refused with the cause", () => {

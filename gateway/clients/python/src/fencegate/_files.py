@@ -1,6 +1,5 @@
 """The text files that a URL names."""
 
-import codecs
 import re
 from pathlib import Path
 
@@ -30,5 +29,6 @@ class TextFile:
         return self._decode(data)
 
     def _decode(self, data: bytes) -> str:
-        encoding = "utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8"
-        return "\n".join(line.removeprefix("\ufeff") for line in re.split("\r\n?|\n", data.decode(encoding, "replace")))
+        if b"\0" in data:
+            raise ValueError(f"The file is not text in UTF-8: file={self.path}. If it is in UTF-16, save it as UTF-8.")
+        return "\n".join(line.removeprefix("\ufeff") for line in re.split("\r\n?|\n", data.decode(errors="replace")))

@@ -1,5 +1,6 @@
 package io.fencegate.proxy;
 
+import java.nio.charset.Charset;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -50,7 +51,7 @@ class PemFileTest {
     }
 
     @Test
-    void noLayoutOrEncodingLosesABlock() throws Exception {
+    void noLayoutLosesABlock() throws Exception {
         final String text = leaf.certificatePem() + root.certificatePem() + leaf.keyPem();
         for (final String variant : List.of(
                 text.replace("-\n-", "--"),
@@ -61,11 +62,10 @@ class PemFileTest {
                 text.replaceAll("\\R", "\r"),
                 text.replaceAll("\\R", "\\\\n"),
                 text.indent(4),
+text.replaceAll("\\R", "\u00a0"),
                 new TestCertificate().certificatePem().replaceAll("(?m)^", "# ") + text)) {
-            for (final String charset : List.of("UTF-8", "UTF-16", "UTF-16LE")) {
-                final PemFile file = read(variant.getBytes(charset));
-                assertEquals(List.of(leaf.certificate(), root.certificate()), presented(file, file), variant);
-            }
+            final PemFile file = read(variant);
+            assertEquals(List.of(leaf.certificate(), root.certificate()), presented(file, file), variant);
         }
     }
 
@@ -104,6 +104,14 @@ class PemFileTest {
         final PemFile file = read(TestCertificate.pem("TRUSTED CERTIFICATE", block));
         assertEquals(List.of(root.certificate()), file.authorities(TrustPurpose.SERVERS));
         assertRefused("trust settings", () -> file.authorities(TrustPurpose.CLIENTS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "UTF-16LE", "x-UTF-16LE-BOM"})
+    void utf16IsRefusedEvenInAPartOfTheFile(final String charset) {
+        final byte[] bytes = root.certificatePem().getBytes(Charset.forName(charset));
+        assertRefused("UTF-16", () -> read(bytes).chain());
+        assertRefused("UTF-16", () -> read(leaf.certificatePem() + new String(bytes, StandardCharsets.UTF_8)).chain());
     }
 
     @Test

@@ -187,6 +187,9 @@ public final class PemFile {
             return List.of(new Block(typeOfDer, Base64.getEncoder().encodeToString(content)));
         }
         final String text = text();
+        if (text.indexOf(0) >= 0) {
+            throw unusable("is not text in UTF-8; if it is in UTF-16, save it as UTF-8");
+        }
         final List<Block> blocks = new ArrayList<>();
         final Matcher marker = MARKER.matcher(text);
         int end = 0;
@@ -207,10 +210,10 @@ public final class PemFile {
         return blocks;
     }
 
-    /** PEM is ASCII, so dropping the other bytes decodes UTF-16 and byte order marks, even in a part of the file. */
+    /** Joined files have a byte order mark at the start of each part. */
     private String text() {
-        return new String(content, StandardCharsets.ISO_8859_1)
-                .replaceAll("[^\\s!-~]", "")
+        return new String(content, StandardCharsets.UTF_8)
+                .replace("\ufeff", "")
                 .lines()
                 .filter(line -> !line.stripLeading().startsWith("#"))
                 .collect(Collectors.joining("\n"));
@@ -222,7 +225,7 @@ public final class PemFile {
 
     /** JSON and environment variables have line ends as escapes. */
     private static byte[] decode(final Block block) {
-        final byte[] bytes = Base64.getDecoder().decode(block.body().replaceAll("\\s|\\\\[nr]", ""));
+        final byte[] bytes = Base64.getDecoder().decode(block.body().replaceAll("(?U)\\s|\\\\[nr]", ""));
         if (bytes.length == 0) {
             throw new IllegalArgumentException("the block is empty");
         }
