@@ -18,7 +18,6 @@ import io.fencegate.journal.recovery.RecordChain;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -305,18 +304,6 @@ public final class JournalReader implements AutoCloseable {
         return offsets != null && delivered.kind() == RecordView.Kind.WRITE_ACCEPTED
                 ? offsets.next(delivered.handle()) - 1
                 : -1;
-    }
-
-    /**
-     * Checks whether retention has removed the file being read. Its disk space is not freed while this reader has it
-     * open.
-     *
-     * @throws JournalTrimmedException if retention has overtaken this reader, which should then be closed
-     */
-    public void checkKept() {
-        if (Files.notExists(Path.of(source.file()))) {
-            start.checkRetained(position());
-        }
     }
 
     /** {@return whether the reader has reached the last position given to {@link Replay#positions}} */

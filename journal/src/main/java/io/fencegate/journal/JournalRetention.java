@@ -101,16 +101,6 @@ public final class JournalRetention {
     /**
      * Creates a retention tool whose methods remove nothing, instead of waiting, while another one is at work.
      *
-     * @param directory the journal directory
-     * @return the tool
-     */
-    public static JournalRetention withoutWaiting(final Path directory) {
-        return new JournalRetention(directory, Mode.YIELDING, step -> {});
-    }
-
-    /**
-     * Like {@link #withoutWaiting(Path)}, for a gateway whose disk reserve or segment length is not the default.
-     *
      * @param config the configuration of this journal's gateway
      * @return the tool
      */

@@ -6,8 +6,6 @@ import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecordView;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -56,39 +54,13 @@ public final class Replay {
     }
 
     /**
-     * Selects the records of a handle. After a {@code FENCE_RECLAIMED} record they belong to another resource; if
-     * {@link #resource} is set too, the reader follows that name instead.
-     *
-     * @param handle the number that the gateway assigned to the resource
-     * @return this builder
-     * @throws IllegalArgumentException if the handle is negative
-     */
-    public Replay handle(final int handle) {
-        filter.handle(handle);
-        return this;
-    }
-
-    /**
      * Skips loading resource names, which saves time and memory when there are millions. {@link JournalReader#resource}
-     * then cannot resolve handles. Selecting a resource with {@link #handle(int)} also saves the search for its name.
+     * then cannot resolve handles.
      *
      * @return this builder
      */
     public Replay nameless() {
         isNameless = true;
-        return this;
-    }
-
-    /**
-     * Selects the fences, writes and refusals in a token range.
-     *
-     * @param from the lowest token
-     * @param to the highest token
-     * @return this builder
-     * @throws IllegalArgumentException if {@code from} is greater than {@code to}
-     */
-    public Replay tokens(final long from, final long to) {
-        filter.tokens(from, to);
         return this;
     }
 
@@ -104,26 +76,6 @@ public final class Replay {
     public Replay positions(final long from, final long to) {
         filter.positions(from, to);
         return this;
-    }
-
-    /**
-     * Selects the records appended in a time range. Timestamps come from the gateway's wall clock, which may jump
-     * between generations.
-     *
-     * @param from the earliest time
-     * @param to the latest time
-     * @return this builder
-     * @throws IllegalArgumentException if {@code from} is greater than {@code to}
-     */
-    public Replay times(final Instant from, final Instant to) {
-        filter.times(nanoseconds(from), nanoseconds(to));
-        return this;
-    }
-
-    private static long nanoseconds(final Instant time) {
-        final long nanoseconds = TimeUnit.SECONDS.toNanos(time.getEpochSecond());
-        // Saturate, because an open range uses Instant.MAX or Instant.MIN.
-        return nanoseconds > Long.MAX_VALUE - time.getNano() ? Long.MAX_VALUE : nanoseconds + time.getNano();
     }
 
     /**

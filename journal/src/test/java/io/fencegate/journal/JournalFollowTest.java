@@ -212,8 +212,7 @@ class JournalFollowTest {
             }
             final RecordHandler none = record -> {};
             final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-            try (JournalReader reader =
-                    Replay.of(directory).resource("orders").tokens(1, 9).open()) {
+            try (JournalReader reader = Replay.of(directory).resource("orders").open()) {
                 assertEquals(WRITES, reader.poll(none, WRITES));
                 final long before = threads.getCurrentThreadAllocatedBytes();
                 final int polled = reader.poll(none, 7 * WRITES);

@@ -154,21 +154,6 @@ class JournalRetentionTest {
         assertThrows(JournalCorruptException.class, () -> positions(young), "or it would be silent of some");
     }
 
-    @Test
-    void aSlowReaderIsToldThatItsFileIsGoneAndNotThatAnotherOneIs() {
-        try (Journal journal = filled();
-                JournalReader ofWhatStays = Replay.of(temporary).open();
-                JournalReader ofWhatGoes = Replay.of(temporary).open()) {
-            assertEquals(6, journal.segment());
-            assertTrue(ofWhatStays.poll(record -> {}, 1000) > 30, "in the last segment");
-            assertEquals(30, ofWhatGoes.poll(record -> {}, 30), "in the second segment");
-            ofWhatGoes.checkKept();
-            keepFrom(Long.MAX_VALUE);
-            ofWhatStays.checkKept();
-            assertThrows(JournalTrimmedException.class, ofWhatGoes::checkKept);
-        }
-    }
-
     private long locatorOfOld() {
         try (TrimmedHistory history = TrimmedHistory.open(new JournalDirectory(temporary))) {
             final FenceState resource = new FenceState();

@@ -289,7 +289,7 @@ class KeptRecordsTest {
         final JournalRetention.Removed removed = retention(step -> {
                     assertEquals(
                             0,
-                            JournalRetention.withoutWaiting(path)
+                            JournalRetention.withoutWaiting(JournalConfig.of(path))
                                     .keepFrom(Long.MAX_VALUE)
                                     .segments());
                     waiting.add(

@@ -10,7 +10,6 @@ import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView.Kind;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -60,10 +59,10 @@ class ReplayTest {
     void aNamelessReaderHandsOnTheSameAndKnowsNoNames() {
         makeAJournal();
 
-        assertEquals(List.of(5L, 6L), positions(replay().handle(1).nameless()));
-        try (JournalReader reader = replay().handle(1).nameless().open()) {
+        assertEquals(List.of(5L, 6L), positions(replay().positions(5, 6).nameless()));
+        try (JournalReader reader = replay().positions(5, 6).nameless().open()) {
             reader.poll(record -> assertEquals("", reader.resource(record)), 100);
-            assertEquals(12, reader.position());
+            assertEquals(6, reader.position());
         }
     }
 
@@ -75,23 +74,13 @@ class ReplayTest {
         assertEquals(List.of(2L, 3L, 4L, 8L, 9L, 10L, 11L), positions(replay().resource("orders")));
         assertEquals(List.of(12L), positions(replay().resource("nowhere")));
         assertEquals(List.of(), positions(replay().resource("order")));
-        assertEquals(List.of(5L, 6L), positions(replay().handle(1)));
-        assertEquals(List.of(5L, 6L, 9L, 11L), positions(replay().tokens(12, 13)));
         assertEquals(List.of(5L, 6L, 7L, 8L), positions(replay().positions(5, 8)));
         assertEquals(
-                List.of(5L, 6L),
-                positions(replay().times(Instant.ofEpochSecond(11), Instant.ofEpochSecond(29))
-                        .kinds(Kind.FENCE_RAISED, Kind.WRITE_ACCEPTED)));
+                List.of(5L, 6L), positions(replay().resource("stock").kinds(Kind.FENCE_RAISED, Kind.WRITE_ACCEPTED)));
         assertEquals(List.of(1L, 7L), positions(replay().kinds(Kind.GENERATION_STARTED)));
         assertEquals(
                 List.of(8L, 11L),
                 positions(replay().resource("orders").positions(5, 11).kinds(Kind.WRITE_ACCEPTED)));
-    }
-
-    @Test
-    void timeMayHaveNoBeginAndNoEnd() {
-        makeAJournal();
-        assertEquals(positions(replay()), positions(replay().times(Instant.MIN, Instant.MAX)));
     }
 
     @Test

@@ -7,12 +7,7 @@ import java.util.List;
 public final class Doctor {
     private Doctor() {}
 
-    /** Checks this machine, and returns the findings in a fixed order. The journal directory need not exist yet. */
-    public static List<Finding> run(final Profile profile, final Path journalDirectory) {
-        return run(profile, 1, journalDirectory);
-    }
-
-    /** Like the other form, for a machine that runs the given number of pinned event loops. */
+    /** Checks this machine for a number of pinned event loops. The journal directory need not exist yet. */
     public static List<Finding> run(final Profile profile, final int eventLoops, final Path journalDirectory) {
         return run(new LinuxHost(), profile, eventLoops, false, journalDirectory);
     }
@@ -20,11 +15,6 @@ public final class Doctor {
     /** Like {@link #run(Profile, int, Path)}, for the event loops of a replicated gateway's members. */
     public static List<Finding> runForMembers(final Profile profile, final int members, final Path journalDirectory) {
         return run(new LinuxHost(), profile, members, true, journalDirectory);
-    }
-
-    /** Checks a host, and returns the findings in a fixed order. The journal directory need not exist yet. */
-    static List<Finding> run(final HostInfo host, final Profile profile, final Path journalDirectory) {
-        return run(host, profile, 1, false, journalDirectory);
     }
 
     static List<Finding> run(

@@ -32,14 +32,6 @@ final class ProcessorChecks {
         settings = profile.values();
     }
 
-    Finding cores() {
-        return cores(1);
-    }
-
-    Finding cores(final int eventLoops) {
-        return cores(eventLoops, false);
-    }
-
     Finding cores(final int eventLoops, final boolean areMembers) {
         if ("pinned".equals(settings.get("threads.mode"))) {
             return plannedCores(eventLoops, areMembers);

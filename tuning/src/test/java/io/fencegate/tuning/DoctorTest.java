@@ -22,7 +22,7 @@ class DoctorTest {
     @ParameterizedTest
     @ValueSource(strings = {"laptop", "pinned", "server"})
     void findsNothingToMendOnAGoodHost(final String profile) {
-        final List<Finding> findings = Doctor.run(host, Profile.named(profile), JOURNAL);
+        final List<Finding> findings = Doctor.run(host, Profile.named(profile), 1, false, JOURNAL);
         assertEquals(12, findings.size());
         findings.forEach(finding -> assertEquals(Health.OK, finding.health(), finding::toString));
         findings.forEach(finding -> assertEquals("", finding.fix()));
@@ -89,20 +89,20 @@ class DoctorTest {
         final Profile pinned = Profile.named("pinned");
         assertEquals(
                 Health.WARN,
-                new ProcessorChecks(host.processors(2), pinned).cores().health());
+                new ProcessorChecks(host.processors(2), pinned).cores(1, false).health());
         assertEquals(
                 Health.FAIL,
-                new ProcessorChecks(host.processors(1), pinned).cores().health());
+                new ProcessorChecks(host.processors(1), pinned).cores(1, false).health());
     }
 
     @Test
     void threePinnedMembersOnOneHostNeedFourCores() {
         final Profile pinned = Profile.named("pinned");
-        final Finding enough = new ProcessorChecks(host, pinned).cores(3);
+        final Finding enough = new ProcessorChecks(host, pinned).cores(3, false);
         assertEquals(Health.OK, enough.health());
         assertTrue(enough.found().startsWith("eventLoop=7,6,5 "), enough::found);
 
-        final Finding tooFew = new ProcessorChecks(host.processors(3), pinned).cores(3);
+        final Finding tooFew = new ProcessorChecks(host.processors(3), pinned).cores(3, false);
         assertEquals(Health.FAIL, tooFew.health());
         assertTrue(tooFew.found().contains("4 usable cores"), tooFew::found);
     }
@@ -247,7 +247,7 @@ class DoctorTest {
 
     @Test
     void checksThisMachine(@TempDir final Path directory) {
-        final List<Finding> findings = Doctor.run(Profile.named("laptop"), directory.resolve("not/yet/there"));
+        final List<Finding> findings = Doctor.run(Profile.named("laptop"), 1, directory.resolve("not/yet/there"));
         assertEquals(12, findings.size());
         final Finding jvm = findings.get(0);
         assertEquals(Health.OK, jvm.health(), "tests run with tuning/jvm/required.args: " + jvm);
@@ -267,7 +267,7 @@ class DoctorTest {
     }
 
     private Finding find(final String profile, final String check) {
-        return Doctor.run(host, Profile.named(profile), JOURNAL).stream()
+        return Doctor.run(host, Profile.named(profile), 1, false, JOURNAL).stream()
                 .filter(finding -> finding.check().equals(check))
                 .findFirst()
                 .orElseThrow();

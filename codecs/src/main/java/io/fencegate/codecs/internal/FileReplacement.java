@@ -58,9 +58,7 @@ final class FileReplacement {
             window.flip();
             final boolean isLast = offset + window.limit() == length;
             if (isLast || !window.equals(zeros)) {
-                while (window.hasRemaining()) {
-                    target.write(window, offset + window.position());
-                }
+                Buffers.write(window, target, offset);
             }
         }
     }

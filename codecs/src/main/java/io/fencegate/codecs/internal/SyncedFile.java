@@ -48,10 +48,7 @@ public final class SyncedFile {
 
     /** Writes all bytes, and syncs them. */
     public static void write(final FileChannel channel, final byte[] content) throws IOException {
-        final ByteBuffer bytes = ByteBuffer.wrap(content);
-        while (bytes.hasRemaining()) {
-            channel.write(bytes);
-        }
+        Buffers.write(ByteBuffer.wrap(content), channel);
         channel.force(true);
     }
 

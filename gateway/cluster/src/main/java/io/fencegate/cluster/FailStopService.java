@@ -174,9 +174,9 @@ public final class FailStopService implements ClusteredService {
     }
 
     private AgentTerminationException stopped(final String callback, final Throwable cause) {
-        if (cause instanceof AgentTerminationException) {
+        if (cause instanceof AgentTerminationException termination) {
             // Aeron itself is ending the thread: the node is closing, or its consensus module has stopped.
-            return (AgentTerminationException) cause;
+            return termination;
         }
         if (cause instanceof IncompatibleNodeException) {
             listener.onStopped(

@@ -54,7 +54,7 @@ final class NodeErrors implements ErrorHandler {
             return;
         }
         final boolean isWarning =
-                error instanceof AeronException && ((AeronException) error).category() == AeronException.Category.WARN;
+                error instanceof AeronException aeron && aeron.category() == AeronException.Category.WARN;
         if (isWarning || error instanceof AgentTerminationException) {
             return;
         }

@@ -1,6 +1,5 @@
 package io.fencegate.proxy;
 
-import java.nio.charset.Charset;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import io.fencegate.client.tls.PemFile;
 import io.fencegate.client.tls.TlsIdentity;
 import io.fencegate.client.tls.TrustPurpose;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -62,7 +62,7 @@ class PemFileTest {
                 text.replaceAll("\\R", "\r"),
                 text.replaceAll("\\R", "\\\\n"),
                 text.indent(4),
-text.replaceAll("\\R", "\u00a0"),
+                text.replaceAll("\\R", "\u00a0"),
                 new TestCertificate().certificatePem().replaceAll("(?m)^", "# ") + text)) {
             final PemFile file = read(variant);
             assertEquals(List.of(leaf.certificate(), root.certificate()), presented(file, file), variant);
@@ -111,7 +111,10 @@ text.replaceAll("\\R", "\u00a0"),
     void utf16IsRefusedEvenInAPartOfTheFile(final String charset) {
         final byte[] bytes = root.certificatePem().getBytes(Charset.forName(charset));
         assertRefused("UTF-16", () -> read(bytes).chain());
-        assertRefused("UTF-16", () -> read(leaf.certificatePem() + new String(bytes, StandardCharsets.UTF_8)).chain());
+        assertRefused(
+                "UTF-16",
+                () -> read(leaf.certificatePem() + new String(bytes, StandardCharsets.UTF_8))
+                        .chain());
     }
 
     @Test

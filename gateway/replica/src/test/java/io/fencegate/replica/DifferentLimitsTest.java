@@ -60,8 +60,7 @@ class DifferentLimitsTest {
     }
 
     private static UnaryOperator<MemberConfig> limit(final int resources) {
-        return config -> config.withGateway(
-                config.gateway().withFences(new FenceLimits(resources, 4096, 1024, FenceLimits.Origin.AUTOMATIC)));
+        return config -> config.withGateway(config.gateway().withFences(new FenceLimits(resources, 4096, 1024, true)));
     }
 
     private static boolean isStored(final GatewayTestCluster cluster, final int member) {

@@ -26,7 +26,8 @@ class SequencerConfigTest {
 
         assertEquals("0=a:9000,1=b:1", MemberAddress.ingressEndpoints(members));
         assertEquals(
-                "0,a:9000,a:9001,a:9002,a:9003,a:9004|1,b:1,b:2,b:3,b:4,b:5", MemberAddress.clusterMembers(members));
+                "0,a:9000,a:9001,a:9002,a:9003,a:9004|1,b:1,b:2,b:3,b:4,b:5",
+                MemberAddress.clusterMembers(members, members));
     }
 
     @ParameterizedTest

@@ -11,34 +11,17 @@ import io.fencegate.core.fence.OffHeapFenceTable;
  * @param resourcesMax the maximum number of resources, 1 to 2^30
  * @param nameBytesMax the total bytes available for resource names, at least 1
  * @param payloadLengthMax the maximum payload length in bytes, 1 to 65,536
- * @param origin who has chosen {@code resourcesMax}
+ * @param isAutomatic whether nobody has chosen {@code resourcesMax}. Idle fences are then reclaimed once there are
+ *     65,536, and a journal with more resources still opens.
  */
-public record FenceLimits(int resourcesMax, long nameBytesMax, int payloadLengthMax, Origin origin) {
-    /** Who has chosen the number of resources. */
-    public enum Origin {
-        /** Nobody. Idle fences are reclaimed once there are 65,536, and a journal with more resources still opens. */
-        AUTOMATIC,
-        /** A profile, which has had the same number in every release. */
-        PROFILE,
-        /** The operator. */
-        OPERATOR
-    }
-
+public record FenceLimits(int resourcesMax, long nameBytesMax, int payloadLengthMax, boolean isAutomatic) {
     /** An automatic table keeps this many idle fences, and is never smaller. */
     public static final int IDLE_MAX = 1 << 16;
 
     /** The defaults: 131,072 resources, 4 MiB of names and payloads of up to 64 KiB. */
     public static final FenceLimits DEFAULT = new FenceLimits(1 << 17, 4L << 20, WireLimits.PAYLOAD_LENGTH_MAX);
 
-    /**
-     * Creates the limits.
-     *
-     * @param resourcesMax the maximum number of resources, 1 to 2^30
-     * @param nameBytesMax the total bytes available for resource names, at least 1
-     * @param payloadLengthMax the maximum payload length in bytes, 1 to 65,536
-     * @param origin who has chosen {@code resourcesMax}
-     * @throws IllegalArgumentException if a value is out of range
-     */
+    /** Validates the values. */
     public FenceLimits {
         if (resourcesMax < 1 || resourcesMax > 1 << 30 || nameBytesMax < 1) {
             throw new IllegalArgumentException("out of range: resourcesMax=" + resourcesMax + " nameBytesMax="
@@ -59,12 +42,7 @@ public record FenceLimits(int resourcesMax, long nameBytesMax, int payloadLength
      * @throws IllegalArgumentException if a value is out of range
      */
     public FenceLimits(final int resourcesMax, final long nameBytesMax, final int payloadLengthMax) {
-        this(resourcesMax, nameBytesMax, payloadLengthMax, Origin.OPERATOR);
-    }
-
-    /** {@return whether the number of resources is the default} */
-    public boolean isAutomatic() {
-        return origin == Origin.AUTOMATIC;
+        this(resourcesMax, nameBytesMax, payloadLengthMax, false);
     }
 
     /**

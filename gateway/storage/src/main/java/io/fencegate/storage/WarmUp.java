@@ -124,21 +124,10 @@ public final class WarmUp {
      * @param aeronDirectory the directory of a running media driver
      * @param writes the number of writes
      * @param freeFloorBytes the disk reserve to leave free in the temporary directory's file system
+     * @param shouldStop once it is true, the remaining writes are omitted
      * @throws UncheckedIOException if there is no space for temporary files; the gateway can start without a warm-up
      * @throws io.aeron.exceptions.AeronException if the media driver is not running, or is lost
      * @throws IllegalStateException if a write is refused, which indicates a bug
-     */
-    public static void run(final String aeronDirectory, final int writes, final long freeFloorBytes) {
-        run(aeronDirectory, writes, freeFloorBytes, () -> false);
-    }
-
-    /**
-     * Like {@link #run(String, int, long)}, but can end early.
-     *
-     * @param aeronDirectory the directory of a running media driver
-     * @param writes the number of writes
-     * @param freeFloorBytes the disk reserve to leave free in the temporary directory's file system
-     * @param shouldStop once it is true, the remaining writes are omitted
      */
     public static void run(
             final String aeronDirectory,

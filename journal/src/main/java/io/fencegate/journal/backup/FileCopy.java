@@ -1,5 +1,6 @@
 package io.fencegate.journal.backup;
 
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.journal.backup.Manifest.Content;
 import io.fencegate.journal.disk.FileBytes;
@@ -62,7 +63,7 @@ public final class FileCopy {
                 block.limit(blockLength);
                 if (offset + blockLength == length
                         || !block.equals(zeros.clear().limit(blockLength))) {
-                    writeFully(target.position(offset), block);
+                    Buffers.write(block, target, offset);
                 }
                 bytesRead += read;
                 progress.accept(bytesRead);
@@ -107,12 +108,6 @@ public final class FileCopy {
     static void write(final Path file, final byte[] bytes) throws IOException {
         try (FileChannel target = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             SyncedFile.write(target, bytes);
-        }
-    }
-
-    private static void writeFully(final FileChannel target, final ByteBuffer bytes) throws IOException {
-        while (bytes.hasRemaining()) {
-            target.write(bytes);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.fencegate.journal.backup;
 
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 
 /**
  * Internal: lists the files of a complete backup. It is written last, and ends with its own checksum.
@@ -121,8 +121,6 @@ public record Manifest(
     }
 
     private static String withChecksum(final String body) {
-        final CRC32C crc = new CRC32C();
-        crc.update(body.getBytes(StandardCharsets.ISO_8859_1));
-        return body + "end " + HEX.toHexDigits((int) crc.getValue()) + "\n";
+        return body + "end " + HEX.toHexDigits(Buffers.crc(StandardCharsets.ISO_8859_1.encode(body))) + "\n";
     }
 }

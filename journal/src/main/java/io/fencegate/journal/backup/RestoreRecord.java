@@ -1,11 +1,11 @@
 package io.fencegate.journal.backup;
 
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.codecs.internal.SyncedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
 
 /**
  * Internal: the file {@code restored} beside a backup's manifest, with the highest token floor that a restore has set
@@ -52,8 +52,6 @@ public final class RestoreRecord {
     }
 
     private static String lineOf(final String digits) {
-        final CRC32C crc = new CRC32C();
-        crc.update(digits.getBytes(StandardCharsets.ISO_8859_1));
-        return digits + " crc=" + Long.toHexString(crc.getValue()) + "\n";
+        return digits + " crc=" + Integer.toHexString(Buffers.crc(StandardCharsets.ISO_8859_1.encode(digits))) + "\n";
     }
 }

@@ -1,5 +1,6 @@
 package io.fencegate.journal.fencelog;
 
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.journal.disk.FileSpace;
 import io.fencegate.journal.disk.JournalDirectory;
@@ -81,9 +82,7 @@ public final class CeilingFile implements AutoCloseable {
 
     private void write(final long token) throws IOException {
         StoredCeiling.putToken(content.clear(), token, crc);
-        while (content.hasRemaining()) {
-            channel.write(content, content.position());
-        }
+        Buffers.write(content, channel, 0);
     }
 
     /** Closes both files, and leaves them in place. Call it after all agents have stopped. */

@@ -5,6 +5,7 @@ import static io.fencegate.journal.fencelog.FenceLogDescriptor.align;
 
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.codecs.journal.CheckpointDecoder;
 import io.fencegate.codecs.journal.MessageHeaderDecoder;
 import io.fencegate.codecs.journal.NameEncodingDecoder;
@@ -198,9 +199,7 @@ final class CheckpointFile implements AutoCloseable {
     private static void flush(final ByteBuffer batch, final FileChannel channel) throws IOException {
         batch.flip();
         Background.rest();
-        while (batch.hasRemaining()) {
-            channel.write(batch);
-        }
+        Buffers.write(batch, channel);
         batch.clear();
     }
 }

@@ -4,6 +4,7 @@ import static io.fencegate.journal.fencelog.FenceLogDescriptor.HEADER_OFFSET;
 import static io.fencegate.journal.fencelog.FenceLogDescriptor.SLOTS;
 import static io.fencegate.journal.fencelog.FenceLogDescriptor.slotOffset;
 
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.journal.disk.FileSpace;
 import io.fencegate.journal.disk.JournalDirectory;
@@ -70,11 +71,7 @@ class FenceLogFileWriter implements AutoCloseable {
     }
 
     int write(final ByteBuffer bytes, final long offset) throws IOException {
-        final int count = bytes.remaining();
-        while (bytes.hasRemaining()) {
-            channel.write(bytes, offset + bytes.position());
-        }
-        return count;
+        return Buffers.write(bytes, channel, offset);
     }
 
     void sync() throws IOException {

@@ -1,6 +1,7 @@
 package io.fencegate.journal.fencelog;
 
 import io.fencegate.codecs.RecordFlags;
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.FenceLedger;
@@ -14,7 +15,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.zip.CRC32C;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
@@ -104,9 +104,7 @@ public final class HistorySummary {
     }
 
     private static int checksumOf(final ByteBuffer bytes) {
-        final CRC32C crc = new CRC32C();
-        crc.update(bytes.array(), 0, bytes.capacity() - CHECKSUM_AND_MAGIC_LENGTH);
-        return (int) crc.getValue();
+        return Buffers.crc(ByteBuffer.wrap(bytes.array(), 0, bytes.capacity() - CHECKSUM_AND_MAGIC_LENGTH));
     }
 
     /** Returns whether a generation is known to have had a record at this position or a later one. */
@@ -156,9 +154,7 @@ public final class HistorySummary {
         bytes.putInt(reached.size()).putInt(chunks.count());
         bytes.putInt(checksumOf(bytes)).putLong(MAGIC).flip();
         try (FileChannel channel = FileChannel.open(trimmed, StandardOpenOption.APPEND)) {
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
+            Buffers.write(bytes, channel);
             channel.force(true);
         } catch (final IOException e) {
             Files.deleteIfExists(trimmed);

@@ -1,5 +1,6 @@
 package io.fencegate.journal.fencelog;
 
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.journal.disk.FileSystemKind;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.CeilingRecovery;
@@ -76,9 +77,7 @@ final class Witness implements AutoCloseable {
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
             // Writing allocates the page, so that a store to the mapping cannot fault.
-            while (content.hasRemaining()) {
-                channel.write(content);
-            }
+            Buffers.write(content, channel);
             return new Witness(path, channel.map(FileChannel.MapMode.READ_WRITE, 0, LENGTH));
         } catch (final IOException e) {
             path.toFile().delete();

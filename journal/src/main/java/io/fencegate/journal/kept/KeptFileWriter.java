@@ -1,6 +1,7 @@
 package io.fencegate.journal.kept;
 
 import io.fencegate.codecs.JournalLimits;
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.journal.disk.Background;
 import io.fencegate.journal.recovery.RecordView;
 import java.io.IOException;
@@ -151,10 +152,7 @@ final class KeptFileWriter implements AutoCloseable {
 
         void flush() throws IOException {
             Background.rest();
-            bytes.flip();
-            while (bytes.hasRemaining()) {
-                at += channel.write(bytes, at);
-            }
+            at += Buffers.write(bytes.flip(), channel, at);
             bytes.clear();
         }
     }

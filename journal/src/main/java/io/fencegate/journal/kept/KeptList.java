@@ -1,5 +1,6 @@
 package io.fencegate.journal.kept;
 
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -119,9 +120,7 @@ public record KeptList(long positionStart, long version, long positionCopied, Li
         }
         list.putInt(checksum(list.array())).flip();
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            while (list.hasRemaining()) {
-                channel.write(list);
-            }
+            Buffers.write(list, channel);
             channel.force(true);
         }
     }

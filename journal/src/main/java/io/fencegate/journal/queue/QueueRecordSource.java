@@ -1,5 +1,6 @@
 package io.fencegate.journal.queue;
 
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.JournalDirectory;
@@ -362,9 +363,7 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
                 // Otherwise a power loss could keep the zeros and the records after them.
                 channel.force(true);
                 terminator.putLong(0, 0);
-                while (terminator.hasRemaining()) {
-                    channel.write(terminator, end + terminator.position());
-                }
+                Buffers.write(terminator, channel, end);
             }
             channel.force(true);
         }

@@ -1,5 +1,6 @@
 package io.fencegate.journal.queue;
 
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.codecs.internal.LostBlocks;
 import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.JournalDirectory;
@@ -70,7 +71,7 @@ public final class SegmentRewrite {
                 }
                 // Unwritten space reads as zeros whether or not it was synced.
                 if (FileBytes.usedIn(window, length) > 0) {
-                    write(channel, offset);
+                    Buffers.write(bytes.flip(), channel, offset);
                     writtenEnd = offset + length;
                 }
                 offset += length;
@@ -78,12 +79,5 @@ public final class SegmentRewrite {
             channel.force(true);
         }
         LostBlocks.repair(path, 0, writtenEnd);
-    }
-
-    private void write(final FileChannel channel, final long offset) throws IOException {
-        bytes.flip();
-        while (bytes.hasRemaining()) {
-            channel.write(bytes, offset + bytes.position());
-        }
     }
 }

@@ -18,22 +18,9 @@ public final class HistoryBegin {
      * @param records the journal's records, still unread
      * @param target the record after which history is to start; it must be synced and covered by a checkpoint
      * @param table an empty table, which receives every resource's state at the target
+     * @param continues receives each record before the table does, and returns false to end after it
      * @return the new start of history
      * @throws JournalCorruptException if a replayed record is damaged; the records must then not be removed
-     */
-    public static Checkpoint advance(
-            final EntrySource before,
-            final RecordSource records,
-            final long journalId,
-            final Checkpoint target,
-            final FenceLedger table) {
-        return advance(before, records, journalId, target, table, record -> true);
-    }
-
-    /**
-     * Like {@link #advance(EntrySource, RecordSource, long, Checkpoint, FenceLedger)}, but may end before the target.
-     *
-     * @param continues receives each record before the table does, and returns false to end after it
      */
     public static Checkpoint advance(
             final EntrySource before,

@@ -490,16 +490,6 @@ public final class RecordView {
         return text(principal);
     }
 
-    /** {@return the {@link #label()} as UTF-8, without allocating; valid until the next read} */
-    public DirectBuffer labelBytes() {
-        return label;
-    }
-
-    /** {@return the {@link #principal()} as UTF-8, without allocating; valid until the next read} */
-    public DirectBuffer principalBytes() {
-        return principal;
-    }
-
     private static String text(final DirectBuffer utf8) {
         return utf8.capacity() == 0 ? "" : utf8.getStringWithoutLengthUtf8(0, utf8.capacity());
     }

@@ -1,5 +1,6 @@
 package io.fencegate.journal.segment;
 
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.journal.disk.FileSpace;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.queue.SegmentLength;
@@ -95,10 +96,7 @@ public final class GenerationWriter implements AutoCloseable {
             checkedLength = flushedLength;
             FileSpace.check(directory.root(), SPACE_CHECK_LENGTH, freeFloorBytes);
         }
-        bytes.flip();
-        while (bytes.hasRemaining()) {
-            flushedLength += channel.write(bytes, flushedLength);
-        }
+        flushedLength += Buffers.write(bytes.flip(), channel, flushedLength);
         bytes.clear();
     }
 

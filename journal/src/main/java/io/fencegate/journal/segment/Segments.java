@@ -72,23 +72,8 @@ public final class Segments implements AutoCloseable {
      * @param freeFloorBytes the disk reserve: bytes to leave free
      * @param isSynced whether to expect continuous syncs
      * @param positionLast the last position of the earlier generations, which must be synced
+     * @param number the number of that segment; above 1, it continues a generation
      * @throws UncheckedIOException if there is no space even for the small segment
-     */
-    public Segments(
-            final SegmentMaker maker,
-            final FileStore store,
-            final int length,
-            final long freeFloorBytes,
-            final boolean isSynced,
-            final long positionLast) {
-        this(maker, store, length, freeFloorBytes, isSynced, positionLast, 1);
-    }
-
-    /**
-     * Like the other constructor, but starts at a given segment {@code number}. A number above 1 continues a
-     * generation.
-     *
-     * @throws UncheckedIOException if there is no space even for a small segment
      */
     public Segments(
             final SegmentMaker maker,

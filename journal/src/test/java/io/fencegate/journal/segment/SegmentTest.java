@@ -64,7 +64,7 @@ class SegmentTest {
     void theNextSegmentGetsPagesOnceAQuarterOfThisOneIsUsed() throws IOException {
         final int length = 24 << 20;
         final SegmentMaker maker = new SegmentMaker(new JournalDirectory(directory), 1, 1);
-        try (Segments segments = new Segments(maker, Files.getFileStore(directory), length, 0, false, 0)) {
+        try (Segments segments = new Segments(maker, Files.getFileStore(directory), length, 0, false, 0, 1)) {
             finishHousekeeping(segments);
             assertFalse(segments.current().needsPagesSoon());
             assertFalse(segments.current().next().hasPagesFor(1));

@@ -1,6 +1,5 @@
 package io.fencegate.assembly.role;
 
-import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.ClusterSize;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
@@ -30,13 +29,7 @@ final class FenceCapacity {
                 resources,
                 configuration.get(Settings.FENCES_NAMES_LENGTH).orElse((long) resources * ResourceName.LENGTH_MAX),
                 configuration.get(Settings.PAYLOAD_LENGTH_MAX),
-                chosen.isEmpty() ? FenceLimits.Origin.AUTOMATIC : originOfChoice(configuration));
-    }
-
-    private static FenceLimits.Origin originOfChoice(final Configuration configuration) {
-        return ClusterSettings.isUnset(configuration, Settings.FENCES_CAPACITY)
-                ? FenceLimits.Origin.PROFILE
-                : FenceLimits.Origin.OPERATOR;
+                chosen.isEmpty());
     }
 
     private static int fitting(final long memoryLength) {

@@ -19,7 +19,7 @@ class FenceCapacityTest {
 
     @Test
     void theDefaultHoldsAMillionNamesOfAnyLength() {
-        assertEquals(new FenceLimits(1 << 20, 128L << 20, 65_536, FenceLimits.Origin.AUTOMATIC), limits(Map.of()));
+        assertEquals(new FenceLimits(1 << 20, 128L << 20, 65_536, true), limits(Map.of()));
     }
 
     @Test

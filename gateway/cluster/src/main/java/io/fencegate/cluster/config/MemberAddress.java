@@ -97,12 +97,7 @@ public record MemberAddress(
                 .toList();
     }
 
-    /** Formats the members for Aeron Cluster's {@code clusterMembers} setting. */
-    public static String clusterMembers(final List<MemberAddress> members) {
-        return clusterMembers(members, members);
-    }
-
-    /** Like {@link #clusterMembers(List)}, for members that clients know by other hosts than this node does. */
+    /** Formats Aeron Cluster's {@code clusterMembers} setting. Clients may know the members by other hosts. */
     public static String clusterMembers(final List<MemberAddress> members, final List<MemberAddress> forClients) {
         final StringJoiner clusterMembers = new StringJoiner("|");
         for (int i = 0; i < members.size(); i++) {

@@ -1,12 +1,12 @@
 package io.fencegate.cluster.integrity;
 
+import io.fencegate.codecs.internal.Buffers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
 
 /** Reads files and checks ranges of their bytes. */
 public final class StoredBytes {
@@ -29,9 +29,7 @@ public final class StoredBytes {
     }
 
     public static int crc(final ByteBuffer bytes, final int offset, final int length) {
-        final CRC32C crc = new CRC32C();
-        crc.update(bytes.slice(offset, length));
-        return (int) crc.getValue();
+        return Buffers.crc(bytes.slice(offset, length));
     }
 
     public static boolean isZero(final ByteBuffer bytes, final int from, final int to) {

@@ -1,6 +1,7 @@
 package io.fencegate.cluster.latency;
 
 import io.fencegate.cluster.rules.HandOverRule;
+import io.fencegate.codecs.internal.Buffers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -43,9 +44,7 @@ final class SyncProbe implements Agent {
                 channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             }
             content.clear().putLong(0, startNs);
-            while (content.hasRemaining()) {
-                channel.write(content, content.position());
-            }
+            Buffers.write(content, channel, 0);
             channel.force(false);
         } catch (final ClosedByInterruptException closing) {
             return 0;

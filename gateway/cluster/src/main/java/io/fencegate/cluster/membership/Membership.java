@@ -1,6 +1,7 @@
 package io.fencegate.cluster.membership;
 
 import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.codecs.internal.SyncedFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.zip.CRC32C;
 
 /**
  * The contents of the membership file, which records the member and cluster that a directory belongs to. The file is in
@@ -157,9 +157,7 @@ public record Membership(
     }
 
     private static String withChecksum(final String text) {
-        final CRC32C crc = new CRC32C();
-        crc.update(text.getBytes(StandardCharsets.ISO_8859_1));
-        return "checksum=" + Long.toHexString(crc.getValue()) + "\n" + text;
+        return "checksum=" + Integer.toHexString(Buffers.crc(StandardCharsets.ISO_8859_1.encode(text))) + "\n" + text;
     }
 
     private static long newIncarnation() {

@@ -1,6 +1,7 @@
 package io.fencegate.cluster.membership;
 
 import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.codecs.internal.SyncedFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * The state with which the log of a resized cluster begins: the final snapshot of the epoch before. Each founder stores
@@ -83,8 +83,6 @@ public final class Origin {
     }
 
     private static int checksum(final byte[] state) {
-        final CRC32C crc = new CRC32C();
-        crc.update(state);
-        return (int) crc.getValue();
+        return Buffers.crc(ByteBuffer.wrap(state));
     }
 }

@@ -2,6 +2,7 @@ package io.fencegate.cluster.progress;
 
 import io.fencegate.cluster.membership.Membership;
 import io.fencegate.cluster.rules.Progress;
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.codecs.internal.SyncedFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -96,9 +97,7 @@ final class ProgressFile {
 
     private void overwrite(final ByteBuffer slot, final long offset) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            while (slot.hasRemaining()) {
-                channel.write(slot, offset + slot.position());
-            }
+            Buffers.write(slot, channel, offset);
             channel.force(false);
         }
     }

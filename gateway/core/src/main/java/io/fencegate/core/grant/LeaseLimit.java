@@ -44,11 +44,6 @@ public enum LeaseLimit {
         return label;
     }
 
-    /** {@return the highest allowed value} */
-    public long max() {
-        return max;
-    }
-
     /**
      * Looks up a constant by its code.
      *

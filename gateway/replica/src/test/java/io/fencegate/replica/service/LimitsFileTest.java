@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The file in which a member remembers the fence table's limits. */
 class LimitsFileTest {
-    private static final FenceLimits AUTOMATIC = new FenceLimits(1 << 20, 128L << 20, 64, FenceLimits.Origin.AUTOMATIC);
+    private static final FenceLimits AUTOMATIC = new FenceLimits(1 << 20, 128L << 20, 64, true);
     private static final TableLimits MILLION = new TableLimits(1 << 20, 128L << 20);
     private static final TableLimits STORED = new TableLimits(65_536, 2 << 20);
 

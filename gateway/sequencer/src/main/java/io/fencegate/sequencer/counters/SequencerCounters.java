@@ -74,11 +74,6 @@ public final class SequencerCounters implements LoginCounters {
         return progress.positionApplied();
     }
 
-    /** Returns the number of the service's duty cycles, which shows that it is running. */
-    public long beats() {
-        return progress.dutyCycles();
-    }
-
     /** {@return the duty cycles and applied position, which the node's readiness check reads} */
     public ServiceProgress progress() {
         return progress;
@@ -242,11 +237,6 @@ public final class SequencerCounters implements LoginCounters {
     /** Counts a redundant bootstrap entry. */
     public void onFoundingIgnored() {
         bootstrapsIgnored.lazySet(bootstrapsIgnored.get() + 1);
-    }
-
-    /** Records a duty cycle of the service and the log position that it has applied. */
-    public void onBeat(final long position) {
-        progress.onDutyCycle(position);
     }
 
     /** Records the live keys: at most two fingerprints, newest first. */

@@ -88,11 +88,6 @@ public final class IngressAdapter {
     private final AccessCommandAdapter access = new AccessCommandAdapter(header);
     private final RegistryCommandAdapter registry;
 
-    /** Creates an adapter that accepts every wire version that this release knows. */
-    public IngressAdapter(final LeaseCommandHandler handler) {
-        this(handler, () -> WireLimits.COMMAND_VERSION);
-    }
-
     /**
      * Creates an adapter that refuses newer commands, as older members do, until all members can apply them.
      *

@@ -27,7 +27,7 @@ class IngressAdapterTest {
     private static final int OFFSET = 24;
 
     private final List<String> calls = new ArrayList<>();
-    private final IngressAdapter adapter = new IngressAdapter(new Recorder());
+    private final IngressAdapter adapter = new IngressAdapter(new Recorder(), () -> WireLimits.COMMAND_VERSION);
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
     private final WireCommands wire = new WireCommands(buffer, OFFSET);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();

@@ -101,11 +101,6 @@ public final class ResourceInquiry {
         return handle;
     }
 
-    /** Returns the location of the resource's last accepted record; its position is 0 if there is none. */
-    public RecordRef last() {
-        return last;
-    }
-
     /** Returns the token of the last accepted record; valid only if there is one. */
     public long lastToken() {
         return lastToken;

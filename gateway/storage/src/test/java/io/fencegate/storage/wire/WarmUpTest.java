@@ -27,7 +27,7 @@ class WarmUpTest {
     @Test
     void writesOfNobodyAreServedAndNobodySeesThem() throws Exception {
         try (WireFixture fixture = new WireFixture(directory)) {
-            WarmUp.run(fixture.config().aeronDirectory(), WRITES, 0);
+            WarmUp.run(fixture.config().aeronDirectory(), WRITES, 0, () -> false);
             fixture.launch();
 
             assertEquals(0, fixture.gateway.counters().responses(Verdict.ACCEPTED));
@@ -65,7 +65,8 @@ class WarmUpTest {
             });
             killer.start();
             // For longer than Aeron waits for a driver.
-            assertThrows(AeronException.class, () -> WarmUp.run(driver.aeronDirectory(), Integer.MAX_VALUE, 0));
+            assertThrows(
+                    AeronException.class, () -> WarmUp.run(driver.aeronDirectory(), Integer.MAX_VALUE, 0, () -> false));
             killer.join();
         }
     }
@@ -81,7 +82,9 @@ class WarmUpTest {
     void itTakesNotTheLastOfTheDisk() throws Exception {
         try (WireFixture fixture = new WireFixture(directory)) {
             final String aeronDirectory = fixture.config().aeronDirectory();
-            assertThrows(UncheckedIOException.class, () -> WarmUp.run(aeronDirectory, WRITES, Long.MAX_VALUE >> 1));
+            assertThrows(
+                    UncheckedIOException.class,
+                    () -> WarmUp.run(aeronDirectory, WRITES, Long.MAX_VALUE >> 1, () -> false));
         }
     }
 }

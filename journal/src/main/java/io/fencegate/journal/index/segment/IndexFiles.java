@@ -1,5 +1,6 @@
 package io.fencegate.journal.index.segment;
 
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.journal.disk.Background;
 import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.FileSpace;
@@ -133,9 +134,7 @@ final class IndexFiles implements AutoCloseable {
                 }
                 Background.rest();
                 bytes.clear().limit(count * BLOCK_LENGTH);
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
-                }
+                Buffers.write(bytes, channel);
             }
         } catch (final IOException e) {
             Files.deleteIfExists(path);

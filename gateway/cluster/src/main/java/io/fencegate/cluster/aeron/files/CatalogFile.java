@@ -8,6 +8,7 @@ import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.aeron.archive.codecs.RecordingState;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.integrity.StoredBytes;
+import io.fencegate.codecs.internal.Buffers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -120,10 +121,7 @@ final class CatalogFile {
 
     private void write(final int offset, final ByteBuffer source) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.position(offset);
-            while (source.hasRemaining()) {
-                channel.write(source);
-            }
+            Buffers.write(source, channel, offset);
             channel.force(false);
         }
     }

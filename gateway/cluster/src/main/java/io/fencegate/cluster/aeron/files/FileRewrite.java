@@ -1,6 +1,7 @@
 package io.fencegate.cluster.aeron.files;
 
 import io.fencegate.cluster.integrity.StoredBytes;
+import io.fencegate.codecs.internal.Buffers;
 import io.fencegate.codecs.internal.LostBlocks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -35,9 +36,7 @@ final class FileRewrite {
             while (offset < to && channel.read(page.clear(), offset) > 0) {
                 // A page of zeros may be a hole, for which a full disk has no space.
                 if (!StoredBytes.isZero(page.flip(), 0, page.limit())) {
-                    while (page.hasRemaining()) {
-                        channel.write(page, offset + page.position());
-                    }
+                    Buffers.write(page, channel, offset);
                 }
                 offset += page.limit();
             }

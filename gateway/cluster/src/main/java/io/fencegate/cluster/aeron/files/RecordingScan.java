@@ -4,6 +4,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.integrity.StoredBytes;
+import io.fencegate.codecs.internal.Buffers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
@@ -61,11 +62,7 @@ final class RecordingScan {
         // Appends will reuse these blocks. Once they hold zeros, a failed write of them can no longer be detected.
         FileRewrite.rewrite(segment, offset, offset + tornLength);
         try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
-            channel.position(offset);
-            final ByteBuffer zeros = ByteBuffer.allocate(tornLength);
-            while (zeros.hasRemaining()) {
-                channel.write(zeros);
-            }
+            Buffers.write(ByteBuffer.allocate(tornLength), channel, offset);
             channel.force(false);
         }
     }

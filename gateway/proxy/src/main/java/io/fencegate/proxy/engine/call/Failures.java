@@ -34,62 +34,53 @@ public final class Failures {
     }
 
     private static String verdictOf(final FencegateException cause) {
-        if (cause instanceof RefusedException refused) {
-            return refused.verdict().name();
-        }
-        if (cause instanceof LeaseRefusedException refused) {
-            return refused.verdict().name();
-        }
-        if (cause instanceof LoginRefusedException refused) {
-            return refused.refusal().name();
-        }
-        if (cause instanceof ForeignWritesException) {
-            return Verdict.NOT_OWNER.name();
-        }
-        if (cause instanceof AcknowledgedWritesLostException) {
-            return StopReason.ACKNOWLEDGED_WRITES_LOST.name();
-        }
-        if (cause instanceof GatewayWentBackException) {
-            return StopReason.GATEWAY_WENT_BACK.name();
-        }
-        return cause instanceof InDoubtException || cause instanceof WriteUnansweredException ? IN_DOUBT : UNREACHABLE;
+        return switch (cause) {
+            case RefusedException refused -> refused.verdict().name();
+            case LeaseRefusedException refused -> refused.verdict().name();
+            case LoginRefusedException refused -> refused.refusal().name();
+            case ForeignWritesException _ -> Verdict.NOT_OWNER.name();
+            case AcknowledgedWritesLostException _ -> StopReason.ACKNOWLEDGED_WRITES_LOST.name();
+            case GatewayWentBackException _ -> StopReason.GATEWAY_WENT_BACK.name();
+            case InDoubtException _, WriteUnansweredException _ -> IN_DOUBT;
+            default -> UNREACHABLE;
+        };
     }
 
     /** Replaces the advice that fits only the Java client. */
     private static String messageOf(final FencegateException cause) {
-        if (cause instanceof UnsafeTrimException) {
-            return "The resource is a replicated log, and a new standby could not start after this trim: "
-                    + cause.details() + ". Let its holder take a snapshot, trim before safeOffset, or add FORCE.";
-        }
-        if (cause instanceof HistoryTrimmedException) {
-            return "The offset is below the resource's first offset: " + cause.details()
-                    + ". FG.READ with the word first as its offset returns what is left.";
-        }
-        if (cause instanceof StaleTokenException stale && stale.fenceClientId() == 0) {
-            return "The token is below the gateway's token floor, or its fence was reclaimed: " + cause.details()
-                    + ". Stop writing with this ticket, and acquire the lock again.";
-        }
-        if (cause instanceof NotOwnerException || cause instanceof ForeignWritesException) {
-            return "Another client is writing with this token: " + cause.details()
-                    + ". Use a ticket at one proxy at a time.";
-        }
-        if (cause instanceof LeaseRefusedException refused && refused.verdict() == LeaseVerdict.NOT_ALLOWED) {
-            return "Permission denied: " + cause.details()
-                    + ". Check the principal's rights on the name; FG.HOLDER needs"
-                    + " watch. Only the principal that acquired a lease can renew or release it.";
-        }
-        if (verdictOf(cause).equals(LeaseVerdict.REQUEST_MISMATCH.name())) {
-            return "This ID and SERIAL were sent with another TTL or WAIT: " + cause.details()
-                    + ". Repeat an acquire unchanged, or give a new one another SERIAL.";
-        }
-        if (verdictOf(cause).equals(Verdict.WRONG_PARTITION.name())) {
-            return "The proxy's list of gateways is incomplete or out of order, as after a split: " + cause.details()
-                    + ". Restart the proxy with the gateways of all partitions in order, separated by semicolons.";
-        }
-        if (verdictOf(cause).equals(Verdict.LOGIN_REQUIRED.name())) {
-            return "The servers require a login. Send AUTH with a principal's name and secret.";
-        }
-        return cause.getMessage();
+        final String verdict = verdictOf(cause);
+        return switch (cause) {
+            case UnsafeTrimException _ ->
+                "The resource is a replicated log, and a new standby could not start after this trim: "
+                        + cause.details() + ". Let its holder take a snapshot, trim before safeOffset, or add FORCE.";
+            case HistoryTrimmedException _ ->
+                "The offset is below the resource's first offset: " + cause.details()
+                        + ". FG.READ with the word first as its offset returns what is left.";
+            case StaleTokenException stale
+            when stale.fenceClientId() == 0 ->
+                "The token is below the gateway's token floor, or its fence was reclaimed: " + cause.details()
+                        + ". Stop writing with this ticket, and acquire the lock again.";
+            case NotOwnerException _, ForeignWritesException _ ->
+                "Another client is writing with this token: " + cause.details()
+                        + ". Use a ticket at one proxy at a time.";
+            case LeaseRefusedException refused
+            when refused.verdict() == LeaseVerdict.NOT_ALLOWED ->
+                "Permission denied: " + cause.details()
+                        + ". Check the principal's rights on the name; FG.HOLDER needs"
+                        + " watch. Only the principal that acquired a lease can renew or release it.";
+            case FencegateException _
+            when verdict.equals(LeaseVerdict.REQUEST_MISMATCH.name()) ->
+                "This ID and SERIAL were sent with another TTL or WAIT: " + cause.details()
+                        + ". Repeat an acquire unchanged, or give a new one another SERIAL.";
+            case FencegateException _
+            when verdict.equals(Verdict.WRONG_PARTITION.name()) ->
+                "The proxy's list of gateways is incomplete or out of order, as after a split: " + cause.details()
+                        + ". Restart the proxy with the gateways of all partitions in order, separated by semicolons.";
+            case FencegateException _
+            when verdict.equals(Verdict.LOGIN_REQUIRED.name()) ->
+                "The servers require a login. Send AUTH with a principal's name and secret.";
+            default -> cause.getMessage();
+        };
     }
 
     /** The name is left out, because it may be of any length. {@code what} says which argument it is. */
