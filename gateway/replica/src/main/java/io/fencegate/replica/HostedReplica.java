@@ -12,6 +12,7 @@ import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.NodeSupervisor;
 import io.fencegate.cluster.aeron.ConsensusSessions;
 import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
+import io.fencegate.cluster.membership.StatusExchange;
 import io.fencegate.cluster.quorum.Confirmations;
 import io.fencegate.cluster.quorum.QuorumState;
 import io.fencegate.replica.service.DiskWatch;
@@ -22,6 +23,7 @@ import io.fencegate.replica.service.ReplicaService;
 import io.fencegate.replica.transfer.JournalSeeding;
 import io.fencegate.replica.transfer.Peers;
 import io.fencegate.transport.idle.WakeSignal;
+import io.fencegate.transport.link.Sealing;
 import io.fencegate.transport.wakeup.Doorbell;
 import io.fencegate.transport.wakeup.DoorbellAddress;
 import java.net.InetSocketAddress;
@@ -33,6 +35,9 @@ import org.agrona.concurrent.IdleStrategy;
 final class HostedReplica implements HostedService, NodeSupervisor.Run {
     /** Half a term can await its commit, which limits the rate on a slow disk. A log that exists keeps its length. */
     static final int LOG_TERM_LENGTH = 4 << 20;
+
+    /** The level that a member reports if it can seal its traffic, and may. Release 0.5.0 reports 1. */
+    private static final int SEALED_LEVEL = 2;
 
     private final Doorbell doorbell = new Doorbell();
     private final MemberConfig config;
@@ -172,6 +177,27 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
     }
 
     @Override
+    public int featureLevel() {
+        return switch (config.node().topology().sealing().state()) {
+            case OFF, HELD -> StatusExchange.FEATURE_LEVEL_INITIAL;
+            case PENDING, ASSUMED, SEALED -> SEALED_LEVEL;
+        };
+    }
+
+    @Override
+    public void onFeatureLevelOfAll(final int level) {
+        final Sealing sealing = config.node().topology().sealing();
+        if (level >= SEALED_LEVEL || sealing.state() == Sealing.State.SEALED) {
+            sealing.seal();
+        }
+    }
+
+    @Override
+    public void onMaintenanceTick() {
+        service.refreshPeersFile();
+    }
+
+    @Override
     public void close() {
         CloseHelper.closeAll(service::cancelSeeding, node, service, doorbell);
     }
@@ -180,6 +206,10 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
         final List<InetSocketAddress> addresses = config.node().current().stream()
                 .map(member -> InetSocketAddress.createUnresolved(member.bindHost(), member.archivePort()))
                 .toList();
-        return new Peers(clusterId, config.node().memberId(), addresses);
+        return new Peers(
+                clusterId,
+                config.node().memberId(),
+                addresses,
+                config.node().topology().sealing());
     }
 }

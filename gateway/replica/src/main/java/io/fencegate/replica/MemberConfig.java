@@ -14,6 +14,7 @@ import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.storage.admission.Endpoints;
 import io.fencegate.storage.durability.Durability;
+import io.fencegate.transport.link.Sealing;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -164,6 +165,11 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor, 
                 node.maintenance(),
                 node.topology());
         return new MemberConfig(other, gateway, floor, eventLoop);
+    }
+
+    /** Returns a copy that seals its traffic with the other members. */
+    public MemberConfig withSealing(final Sealing sealing) {
+        return withTopology(node.topology().with(sealing));
     }
 
     /** Returns a copy whose cluster can change its members. */

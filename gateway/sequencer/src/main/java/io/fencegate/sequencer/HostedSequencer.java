@@ -216,6 +216,9 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     @Override
     public void onMaintenanceTick() {
         config.login().credentials().look();
+        if (counters.featureLevel() >= FeatureLevel.SEALED) {
+            config.node().topology().sealing().seal();
+        }
     }
 
     @Override

@@ -70,9 +70,9 @@ abstract class ChangeCommand implements Callable<Integer> {
         final List<SealKey> keys = SealKeyFile.configured(configuration)
                 .orElseThrow(() -> new ConfigurationException(
                         "pass --secret with the cluster's secret file, or a host's --config"))
-                .all();
-        final HostList list = change(
-                new ControlClient(() -> keys), configuration.get(Settings.CLUSTER_MEMBERS), terminal::printNotice);
+                .live();
+        final HostList list =
+                change(new ControlClient(keys), configuration.get(Settings.CLUSTER_MEMBERS), terminal::printNotice);
         terminal.print(
                 output.json()
                         ? Json.text(Json.object().put("state", result).put("members", list.membersText()))

@@ -3,12 +3,11 @@ package io.fencegate.assembly.control;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
+import io.fencegate.transport.link.Link;
+import io.fencegate.transport.link.WrongKeyException;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.List;
@@ -16,14 +15,19 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * One connection to a control port, which carries one request. Each side first shows that it has a seal key of the
- * other's, so clients cannot change a cluster, and hosts ignore an unrelated cluster at a reused address.
+ * One connection to a control port, which carries one request. Its {@link Link} shows that both sides have a seal key,
+ * so clients cannot change a cluster, and hosts ignore an unrelated cluster at a reused address.
+ *
+ * <pre>
+ *   caller   the request's name, and its {@link Message}
+ *   host     false every second while it works; then true, and a {@link Message}
+ * </pre>
+ *
+ * <p>A link without TLS, as with 0.5.0, begins with a handshake of its own:
  *
  * <pre>
  *   both     MAGIC, a nonce of 16 bytes
  *   both     the number of its keys, and under each the MAC of its side, the other's nonce and its own
- *   caller   the request's name, and its {@link Message}
- *   host     false every second while it works; then true, and a {@link Message}
  * </pre>
  *
  * <p>One thread.
@@ -31,6 +35,9 @@ import java.util.stream.Stream;
 final class Connection {
     /** A host's control port is this far above its first port. */
     static final int PORT_OFFSET = 2;
+
+    /** The purpose of the link's keys. */
+    static final String PURPOSE = "control";
 
     /** The field of a response that reports a failure, and the one with its kind. */
     static final String ERROR = "error";
@@ -53,10 +60,23 @@ final class Connection {
     final DataInputStream in;
     final DataOutputStream out;
 
-    Connection(final Socket socket) throws IOException {
-        socket.setTcpNoDelay(true);
-        in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-        out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+    private Connection(final Link link) {
+        in = link.in();
+        out = link.out();
+    }
+
+    /**
+     * Completes the authentication of a link.
+     *
+     * @param keys the live ones, which only a link without TLS needs
+     * @throws WrongKeyException if the other side has none of them
+     */
+    static Connection of(final Link link, final SealKey.Source keys, final boolean isHost) throws IOException {
+        final Connection connection = new Connection(link);
+        if (!link.isSealed() && !connection.authenticate(keys.read(), isHost)) {
+            throw new WrongKeyException();
+        }
+        return connection;
     }
 
     static String wireNameOf(final FailureKind kind) {
@@ -71,7 +91,7 @@ final class Connection {
     }
 
     /** Returns whether the other side has one of the keys. */
-    boolean authenticate(final List<SealKey> keys, final boolean isHost) throws IOException {
+    private boolean authenticate(final List<SealKey> keys, final boolean isHost) throws IOException {
         final byte[] ownNonce = new byte[NONCE_LENGTH];
         RANDOM.nextBytes(ownNonce);
         out.writeInt(MAGIC);

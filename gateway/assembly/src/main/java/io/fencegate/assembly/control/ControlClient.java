@@ -2,11 +2,14 @@ package io.fencegate.assembly.control;
 
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.assembly.secret.StoredSealing;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.core.grant.SealKey;
+import io.fencegate.transport.link.Link;
+import io.fencegate.transport.link.Sealing;
+import io.fencegate.transport.link.WrongKeyException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,10 +33,20 @@ public final class ControlClient {
     private static final int STATE_TIMEOUT_MS = 3000;
 
     private final SealKey.Source keys;
+    private final Sealing sealing;
 
-    /** The keys are read for each request. */
-    public ControlClient(final SealKey.Source keys) {
+    /** Creates a host's client. Its live keys are read for each request. */
+    public ControlClient(final SealKey.Source keys, final Sealing sealing) {
         this.keys = keys;
+        this.sealing = sealing;
+    }
+
+    /**
+     * Creates a command's client, which also reaches hosts of 0.5.0. Those prove a key too, and no sealed host gives
+     * that kind of proof.
+     */
+    public ControlClient(final List<SealKey> live) {
+        this(() -> live, StoredSealing.fixed(live, Sealing.State.PENDING));
     }
 
     /**
@@ -45,13 +58,13 @@ public final class ControlClient {
     public Message call(final String host, final Request request, final Message message) {
         final HostPort first = HostPort.parse("a host", host, 0);
         final int port = first.port() + Connection.PORT_OFFSET;
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(first.host(), port), CONNECT_TIMEOUT_MS);
-            socket.setSoTimeout(SILENCE_MAX_MS);
-            final Connection connection = new Connection(socket);
-            if (!connection.authenticate(keys.read(), false)) {
-                throw new AssemblyException(FailureKind.INVALID, host + " has a different secret file; check --secret");
-            }
+        try (Link link = new Link(sealing)) {
+            link.connect(
+                    InetSocketAddress.createUnresolved(first.host(), port),
+                    Connection.PURPOSE,
+                    CONNECT_TIMEOUT_MS,
+                    SILENCE_MAX_MS);
+            final Connection connection = Connection.of(link, keys, false);
             connection.out.writeUTF(request.name());
             message.write(connection.out);
             boolean isDone = false;
@@ -59,6 +72,10 @@ public final class ControlClient {
                 isDone = connection.in.readBoolean();
             }
             return checked(host, Message.read(connection.in));
+        } catch (final WrongKeyException e) {
+            throw new AssemblyException(
+                    FailureKind.INVALID,
+                    host + " has a different secret file, or has retired the keys of this one; check --secret");
         } catch (final IOException e) {
             throw new AssemblyException(
                     FailureKind.UNREACHABLE,

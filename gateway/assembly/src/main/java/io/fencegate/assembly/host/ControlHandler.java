@@ -42,12 +42,17 @@ final class ControlHandler implements AutoCloseable {
     /** Guarded by the host. */
     private boolean isWarm;
 
-    ControlHandler(final Host host, final ListFollower follower, final ResizeFiles resize, final Preflight preflight) {
+    ControlHandler(
+            final Host host,
+            final ListFollower follower,
+            final ResizeFiles resize,
+            final Preflight preflight,
+            final JournalCopy copy) {
         this.preflight = preflight;
         this.host = host;
         this.follower = follower;
         this.resize = resize;
-        copy = new JournalCopy(resize);
+        this.copy = copy;
     }
 
     Message handle(final Request request, final Message message) {

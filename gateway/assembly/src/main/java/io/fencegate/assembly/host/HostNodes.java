@@ -114,7 +114,7 @@ final class HostNodes implements AutoCloseable {
     void follow(final HostList list) {
         configuration = setup.configurationOf(list);
         addresses.update(configuration);
-        gateway().ifPresent(ReplicaService::onPeersMoved);
+        gateway().ifPresent(ReplicaService::refreshPeersFile);
         LockSupport.unpark(thread);
     }
 

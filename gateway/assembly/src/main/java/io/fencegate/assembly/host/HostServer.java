@@ -11,10 +11,13 @@ import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.role.OwnAddress;
 import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.assembly.secret.StoredSealing;
+import io.fencegate.assembly.secret.StoredSealing.Role;
 import io.fencegate.assembly.threads.Pinning;
 import io.fencegate.client.connection.address.GatewayAddress;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.core.grant.SealKey;
+import io.fencegate.transport.link.Sealing;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +42,9 @@ public final class HostServer {
 
     private final HostSetup setup;
     private final Components components;
-    private final ControlClient client;
     private final SealKey.Source keys;
+    private Sealing sealing;
+    private ControlClient client;
     private volatile Host host;
     private int secondsRemoved;
     private int secondsServed;
@@ -49,8 +53,7 @@ public final class HostServer {
     public HostServer(final HostSetup setup, final Components components) {
         this.setup = setup;
         this.components = components;
-        keys = SealKeyFile.configured(setup.configuration()).orElseThrow()::all;
-        client = new ControlClient(keys);
+        keys = SealKeyFile.configured(setup.configuration()).orElseThrow()::live;
     }
 
     /**
@@ -62,6 +65,8 @@ public final class HostServer {
     public ServerEndpoints start(final Optional<HostProxy> proxy) {
         // 1. Lock the data directory, validate the cores, and find this host's place.
         components.add(DataDirectory.lock(setup.directory(), "server"));
+        sealing = StoredSealing.open(setup.configuration(), setup.directory(), Role.SEQUENCER);
+        client = new ControlClient(keys, sealing);
         final Optional<Pinning> pinning = Pinning.ofMember(setup.configuration(), setup.node());
         host = components.add(new Host(setup, pinning, proxy, components));
         requireMember();
@@ -128,8 +133,10 @@ public final class HostServer {
     private void followChanges() {
         final ResizeFiles resize = new ResizeFiles(setup.directory());
         final ListFollower follower = new ListFollower(host, resize, client);
+        final JournalCopy copy =
+                new JournalCopy(resize, StoredSealing.open(setup.configuration(), setup.directory(), Role.GATEWAY));
         final ControlHandler handler =
-                components.add(new ControlHandler(host, follower, resize, new Preflight(setup, client)));
+                components.add(new ControlHandler(host, follower, resize, new Preflight(setup, client), copy));
         final HostPort own = HostPort.parse("member", host.slot().address(), 0);
         final Configuration bound =
                 OwnAddress.awaitOfNode(setup.configuration(), Settings.SEQUENCER_MEMBERS, setup.node(), components);
@@ -137,6 +144,7 @@ public final class HostServer {
                 bound.get(Settings.BIND_ADDRESS).orElse(own.host()),
                 own.port(),
                 keys,
+                sealing,
                 handler::handle,
                 setup.listener()));
         components

@@ -7,6 +7,7 @@ import io.fencegate.assembly.report.FailureText;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.transfer.JournalMirror;
+import io.fencegate.transport.link.Sealing;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -30,11 +31,13 @@ final class JournalCopy implements AutoCloseable {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final ResizeFiles resize;
+    private final Sealing sealing;
     private volatile JournalMirror mirror;
     private String donor = "";
 
-    JournalCopy(final ResizeFiles resize) {
+    JournalCopy(final ResizeFiles resize, final Sealing sealing) {
         this.resize = resize;
+        this.sealing = sealing;
     }
 
     /**
@@ -103,7 +106,8 @@ final class JournalCopy implements AutoCloseable {
             current = new JournalMirror(
                     resize.nextJournal(),
                     InetSocketAddress.createUnresolved(member.host(), member.archivePort()),
-                    gatewayCluster);
+                    gatewayCluster,
+                    sealing);
             donor = host;
             mirror = current;
         }

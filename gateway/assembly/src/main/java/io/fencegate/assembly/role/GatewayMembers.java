@@ -15,6 +15,8 @@ import io.fencegate.assembly.report.FailureText;
 import io.fencegate.assembly.secret.Admissions;
 import io.fencegate.assembly.secret.LoggingKeySource;
 import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.assembly.secret.StoredSealing;
+import io.fencegate.assembly.secret.StoredSealing.Role;
 import io.fencegate.cluster.DirectoryInUseException;
 import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.config.ClusterThread;
@@ -29,6 +31,7 @@ import io.fencegate.journal.Floor;
 import io.fencegate.replica.GatewayMember;
 import io.fencegate.replica.MemberConfig;
 import io.fencegate.storage.GatewayConfig;
+import io.fencegate.transport.link.Sealing;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -136,6 +139,9 @@ public final class GatewayMembers {
                 .orElseGet(SealKey.Source::of);
         source.read();
         final Floor floor = checks.beforeStart(configuration, directory, ids, given);
+        final Sealing sealing = StoredSealing.open(configuration, keys, directory, Role.GATEWAY);
+        final UnaryOperator<MemberConfig> sealed =
+                config -> placement.apply(config).withSealing(sealing);
         final SharedMemory memory = SharedMemory.of(configuration);
         SharedMemory.requireForMembers(
                 ids.stream().map(id -> memory.gatewayMember(directory, id)).toList());
@@ -145,8 +151,7 @@ public final class GatewayMembers {
             final GatewayConfig gateway = Gateways.config(
                             checks.withSequencer(configuration), directory, aeronDirectory.toString(), source)
                     .withCredentials(credentials);
-            final GatewayMember member =
-                    components.add(launch(id, aeronDirectory, gateway, floor, placement, components));
+            final GatewayMember member = components.add(launch(id, aeronDirectory, gateway, floor, sealed, components));
             members.add(member);
             DriverFiles.watchOwn(aeronDirectory, member::isRunning, components);
         }

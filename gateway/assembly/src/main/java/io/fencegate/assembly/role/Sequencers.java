@@ -13,6 +13,8 @@ import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.FailureText;
+import io.fencegate.assembly.secret.StoredSealing;
+import io.fencegate.assembly.secret.StoredSealing.Role;
 import io.fencegate.assembly.threads.PinnedThreads;
 import io.fencegate.assembly.threads.Processors;
 import io.fencegate.assembly.threads.ThreadLayout;
@@ -38,6 +40,7 @@ import io.fencegate.sequencer.service.RollbackEvidence;
 import io.fencegate.sequencer.service.ServiceWarmUp;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.storage.durability.Durability;
+import io.fencegate.transport.link.Sealing;
 import io.fencegate.transport.wakeup.SequencerDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -239,6 +242,8 @@ public final class Sequencers {
         final Path aeronDirectory = SharedMemory.of(configuration).deployedNode(directory, node);
         SharedMemory.require(List.of(aeronDirectory));
         final Path own = directory.resolve("node" + node);
+        final Sealing sealing =
+                StoredSealing.open(configuration, directory.toAbsolutePath().getParent(), Role.SEQUENCER);
         final NodeGuard guard = new NodeGuard(List.of(own), joining.isHost() ? NodeGuard.RESTORE : NodeGuard.REBUILD);
         guard.awaitCurrent(configuration.get(Settings.SEQUENCER_MEMBERS), node, "sequencer", components);
         if (members.size() == 1) {
@@ -251,7 +256,8 @@ public final class Sequencers {
             final ClusterTimings timings = ClusterTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT));
             final SequencerConfig config = configured(
                     SequencerConfig.of(node, members, StorageConfig.of(own, aeronDirectory, 1), timings, keys)
-                            .withNode(base -> base.boundTo(bindHost).with(joining.topology()))
+                            .withNode(base -> base.boundTo(bindHost)
+                                    .with(joining.topology().with(sealing)))
                             .with(admission)
                             .with(joining.bootstrapObstacle()),
                     configuration,

@@ -16,9 +16,11 @@ import io.fencegate.assembly.control.Request;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.RecordingListener;
+import io.fencegate.assembly.secret.StoredSealing;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
+import io.fencegate.transport.link.Sealing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -31,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the commands make of hosts' states. The hosts here report a fixed state, and refuse every step. */
 final class ChangeRefusalsTest {
-    private static final SealKey.Source KEYS = SealKey.Source.of(SealKey.parse("11".repeat(SealKey.LENGTH)));
+    private static final List<SealKey> KEYS = List.of(SealKey.parse("11".repeat(SealKey.LENGTH)));
     private static final String HAS_BEGUN = "was asked to take a step";
     private static final int PORTS_APART = 3;
     private static final long CLUSTER = 7;
@@ -177,7 +179,8 @@ final class ChangeRefusalsTest {
         servers.add(new ControlServer(
                 "127.0.0.1",
                 port + host * PORTS_APART,
-                KEYS,
+                () -> KEYS,
+                StoredSealing.fixed(KEYS, Sealing.State.SEALED),
                 (request, message) -> respond(request, state),
                 new RecordingListener()));
     }

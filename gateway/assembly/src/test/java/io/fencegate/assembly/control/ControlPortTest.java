@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.RecordingListener;
+import io.fencegate.assembly.secret.StoredSealing;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.SealKey;
+import io.fencegate.transport.link.Sealing;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -29,8 +31,13 @@ final class ControlPortTest {
     private final int port = PortFinder.inARow("127.0.0.1", 3);
     private final String host = "127.0.0.1:" + port;
     private final List<Request> handled = new CopyOnWriteArrayList<>();
-    private final ControlServer server =
-            new ControlServer("127.0.0.1", port, SealKey.Source.of(OLD), this::handle, new RecordingListener());
+    private final ControlServer server = new ControlServer(
+            "127.0.0.1",
+            port,
+            SealKey.Source.of(OLD),
+            StoredSealing.fixed(List.of(OLD), Sealing.State.SEALED),
+            this::handle,
+            new RecordingListener());
 
     @AfterEach
     void close() {
@@ -103,6 +110,6 @@ final class ControlPortTest {
     }
 
     private static ControlClient clientWith(final SealKey... keys) {
-        return new ControlClient(SealKey.Source.of(keys));
+        return new ControlClient(List.of(keys));
     }
 }

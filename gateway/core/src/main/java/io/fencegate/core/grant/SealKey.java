@@ -1,8 +1,13 @@
 package io.fencegate.core.grant;
 
 import io.fencegate.core.hash.SipHash;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
+import javax.crypto.KDF;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.HKDFParameterSpec;
 
 /**
  * The 128-bit secret shared by the sequencer and the gateways. It never appears in {@code toString()} or in an
@@ -16,6 +21,8 @@ public final class SealKey {
 
     /** Length of a key as text, in hexadecimal digits. */
     public static final int DIGITS = 2 * LENGTH;
+
+    private static final int DERIVED_LENGTH = 32;
 
     // Every MAC input starts with a domain byte, so that a MAC made for one purpose never serves another. These values
     // are part of the seal's format and never change.
@@ -95,10 +102,12 @@ public final class SealKey {
         }
     }
 
+    private final byte[] bytes;
     private final SipHash mac;
     private final long fingerprint;
 
     private SealKey(final byte[] bytes) {
+        this.bytes = bytes;
         mac = SipHash.of(bytes);
         fingerprint = mac.hash(new byte[] {DOMAIN_FINGERPRINT}, 1);
     }
@@ -130,6 +139,26 @@ public final class SealKey {
     /** {@return a 64-bit value that identifies this key without revealing it} */
     public long fingerprint() {
         return fingerprint;
+    }
+
+    /**
+     * Internal: derives a key for the traffic among hosts, with HKDF-SHA256.
+     *
+     * @param purpose names what the key is for
+     * @return a key of 256 bits
+     */
+    public SecretKey derive(final String purpose) {
+        try {
+            return KDF.getInstance("HKDF-SHA256")
+                    .deriveKey(
+                            "HmacSHA256",
+                            HKDFParameterSpec.ofExtract()
+                                    .addIKM(bytes)
+                                    .thenExpand(
+                                            ("fencegate " + purpose).getBytes(StandardCharsets.UTF_8), DERIVED_LENGTH));
+        } catch (final GeneralSecurityException impossible) {
+            throw new IllegalStateException(impossible);
+        }
     }
 
     SipHash mac() {

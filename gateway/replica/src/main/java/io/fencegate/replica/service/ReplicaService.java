@@ -127,8 +127,8 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         return leader.isRetirementConfirmed();
     }
 
-    /** Stores the members' current addresses for backups. Any thread. */
-    public void onPeersMoved() {
+    /** Stores the members' current addresses and keys for backups, if they have changed. Any thread. */
+    public void refreshPeersFile() {
         if (isOpen) {
             peersFile.write(peers.get());
         }
@@ -149,6 +149,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         final Peers members = peers.get();
         server = new JournalServer(
                 members.addresses().get(members.memberId()),
+                members.sealing(),
                 new MemberJournalFiles(context.config().journal().directory()),
                 members.clusterId());
         seeding = new JournalSeeding(DiskWatch.withLowerReserve(context.config().journal()), members, start, progress);

@@ -4,10 +4,10 @@ import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.replica.state.LogPoint;
+import io.fencegate.transport.link.Sealing;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import org.agrona.CloseHelper;
 
 /**
  * Keeps a copy of a member's journal up to date, for a host that is about to join. The first pass copies and verifies
@@ -19,7 +19,7 @@ public final class JournalMirror implements AutoCloseable {
     private final MemberJournalFiles files;
     private final InetSocketAddress donor;
     private final long clusterId;
-    private final JournalReceiver receiver = new JournalReceiver();
+    private final JournalReceiver receiver;
     private boolean isVerified;
 
     /**
@@ -28,11 +28,17 @@ public final class JournalMirror implements AutoCloseable {
      * @param files of the joining member
      * @param donor the address of a member's {@link JournalServer}
      * @param clusterId that member's
+     * @param sealing authenticates the connection
      */
-    public JournalMirror(final MemberJournalFiles files, final InetSocketAddress donor, final long clusterId) {
+    public JournalMirror(
+            final MemberJournalFiles files,
+            final InetSocketAddress donor,
+            final long clusterId,
+            final Sealing sealing) {
         this.files = files;
         this.donor = donor;
         this.clusterId = clusterId;
+        receiver = new JournalReceiver(sealing);
     }
 
     /**
@@ -62,6 +68,6 @@ public final class JournalMirror implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietClose(receiver);
+        receiver.close();
     }
 }

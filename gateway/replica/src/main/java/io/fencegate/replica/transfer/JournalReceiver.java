@@ -4,14 +4,14 @@ import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.kept.KeptDirectory;
 import io.fencegate.replica.state.LogPoint;
-import java.io.BufferedInputStream;
+import io.fencegate.transport.link.Link;
+import io.fencegate.transport.link.Sealing;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.SyncFailedException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class JournalReceiver implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 1000;
 
-    private final Socket socket = new Socket();
+    private final Link link;
     private final Set<Path> received = new HashSet<>();
     private DataInputStream in;
     private DataOutputStream out;
@@ -32,6 +32,10 @@ final class JournalReceiver implements AutoCloseable {
     /** A peer's first response: its last position, {@link Transfer#NO_JOURNAL} or {@link Transfer#UNAVAILABLE}. */
     record Greeting(long position, boolean isLeader) {
         static final Greeting UNREACHABLE = new Greeting(Transfer.UNAVAILABLE, false);
+    }
+
+    JournalReceiver(final Sealing sealing) {
+        link = new Link(sealing);
     }
 
     Greeting connect(final InetSocketAddress peer, final long clusterId) throws IOException {
@@ -59,8 +63,9 @@ final class JournalReceiver implements AutoCloseable {
 
     /** Brings the directory up to date. Returns the end of the peer's log if that was retired before, and else zeros. */
     LogPoint pass(final Path directory) throws IOException {
-        socket.setSoTimeout(Transfer.READ_TIMEOUT_MS);
+        link.timeoutMs(Transfer.READ_TIMEOUT_MS);
         out.writeBoolean(true);
+        out.flush();
         final LogPoint end = Transfer.readPoint(in);
         receiveFiles(directory);
         return end;
@@ -68,8 +73,9 @@ final class JournalReceiver implements AutoCloseable {
 
     /** Makes the directory a synced copy of the peer's journal. Files that it already has are not sent again. */
     void copyTo(final Path directory) throws IOException {
-        socket.setSoTimeout(Transfer.READ_TIMEOUT_MS);
+        link.timeoutMs(Transfer.READ_TIMEOUT_MS);
         out.writeBoolean(true);
+        out.flush();
         receiveFiles(directory);
     }
 
@@ -97,18 +103,18 @@ final class JournalReceiver implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        socket.close();
+    public void close() {
+        link.close();
     }
 
     private void request(final InetSocketAddress peer, final int magic, final long clusterId) throws IOException {
-        socket.connect(new InetSocketAddress(peer.getHostString(), peer.getPort()), CONNECT_TIMEOUT_MS);
-        socket.setSoTimeout(Transfer.RESPONSE_TIMEOUT_MS);
-        socket.setTcpNoDelay(true);
-        in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-        out = new DataOutputStream(socket.getOutputStream());
+        final String purpose = magic == Transfer.END_QUERY ? Peers.QUERY_PURPOSE : Transfer.PURPOSE;
+        link.connect(peer, purpose, CONNECT_TIMEOUT_MS, Transfer.RESPONSE_TIMEOUT_MS);
+        in = link.in();
+        out = link.out();
         out.writeInt(magic);
         out.writeLong(clusterId);
+        out.flush();
     }
 
     private void receive(final Path file, final long length) throws IOException {
@@ -116,6 +122,7 @@ final class JournalReceiver implements AutoCloseable {
         final boolean mayBeEqual =
                 !KeptDirectory.isList(file) && Files.isRegularFile(file) && Files.size(file) == length;
         out.writeLong(mayBeEqual ? Transfer.checksum(file, length) : Transfer.NO_FILE);
+        out.flush();
         final boolean isSent = in.readBoolean();
         Files.createDirectories(file.getParent());
         try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {

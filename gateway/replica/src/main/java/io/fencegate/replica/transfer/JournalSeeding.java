@@ -18,13 +18,17 @@ import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.replica.state.UnfitMemberException;
 import io.fencegate.replica.transfer.JournalReceiver.Greeting;
 import io.fencegate.storage.recovery.ScopeMismatchException;
+import io.fencegate.transport.link.UnsealedPeerException;
+import io.fencegate.transport.link.WrongKeyException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -50,7 +54,7 @@ public final class JournalSeeding implements AutoCloseable {
             + " loss of a majority\" in docs/reference/role-procedures.md";
     private static final String NEW_ADVICE = "; see the log of member 0. It creates the journal after fencegate server"
             + " create or fencegate init, or with --floor";
-    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long RETRY_AFTER_FAILURE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final JournalConfig config;
@@ -60,6 +64,7 @@ public final class JournalSeeding implements AutoCloseable {
     private final Consumer<String> progress;
     private final PeerDamage peerDamage;
     private final LateAdvice wait = new LateAdvice();
+    private final Set<String> refusals = new HashSet<>();
     private volatile JournalReceiver receiver;
     private volatile boolean isClosed;
     private String reported = "";
@@ -206,10 +211,23 @@ public final class JournalSeeding implements AutoCloseable {
                     offers.add(new Offer(member, peer.connect(peers.addresses().get(member), peers.clusterId())));
                 } catch (final IOException unreachable) {
                     offers.add(new Offer(member, Greeting.UNREACHABLE));
+                    noteRefusal(member, unreachable);
                 }
             }
         }
         return offers;
+    }
+
+    private void noteRefusal(final int member, final IOException failure) {
+        final String advice = switch (failure) {
+            case WrongKeyException _ -> "; give every member the current file";
+            case UnsealedPeerException _ ->
+                "; to join members of 0.5.0, set sequencer.feature.level=7 until all are upgraded";
+            default -> "";
+        };
+        if (!advice.isEmpty() && refusals.add(member + advice)) {
+            progress.accept("cannot copy from member " + member + ": " + failure.getMessage() + advice);
+        }
     }
 
     private void copyFrom(final int member, final Supplier<RecoveryHandler> handlers) {
@@ -308,8 +326,8 @@ public final class JournalSeeding implements AutoCloseable {
         return new JournalConfig(directory, 1 << 20, 0, config.fenceLogReserveLength());
     }
 
-    private JournalReceiver newReceiver() throws IOException {
-        final JournalReceiver created = new JournalReceiver();
+    private JournalReceiver newReceiver() {
+        final JournalReceiver created = new JournalReceiver(peers.sealing());
         receiver = created;
         if (isClosed) {
             created.close();

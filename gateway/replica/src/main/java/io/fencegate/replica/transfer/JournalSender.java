@@ -5,6 +5,7 @@ import io.fencegate.journal.backup.LiveCopy.SourceFile;
 import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.queue.SegmentLocator;
+import io.fencegate.transport.link.Link;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -25,6 +26,7 @@ final class JournalSender implements LiveCopy.Target {
 
     private final ByteBuffer chunk = ByteBuffer.allocate(Transfer.CHUNK_LENGTH);
     private final JournalDirectory journal;
+    private final Link link;
     private final DataInputStream in;
     private final DataOutputStream out;
     private final LiveCopy copy;
@@ -37,10 +39,11 @@ final class JournalSender implements LiveCopy.Target {
     /** The offset of the terminator in the file being sent, if the gateway may have appended there since. */
     private long zerosFrom;
 
-    JournalSender(final Path directory, final DataInputStream in, final DataOutputStream out) {
+    JournalSender(final Path directory, final Link link) {
         journal = new JournalDirectory(directory);
-        this.in = in;
-        this.out = out;
+        this.link = link;
+        in = link.in();
+        out = link.out();
         copy = new LiveCopy(journal.root(), this);
     }
 
@@ -48,6 +51,7 @@ final class JournalSender implements LiveCopy.Target {
     void sendPasses(final Donor donor) throws IOException {
         sentChunks = new IntArrayList();
         while (in.read() > 0) {
+            link.requireCurrent();
             Transfer.write(donor.retiredEnd(), out);
             send(donor);
         }

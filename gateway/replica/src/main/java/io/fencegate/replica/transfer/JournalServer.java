@@ -3,16 +3,14 @@ package io.fencegate.replica.transfer;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.state.UnfitMemberException;
-import io.fencegate.transport.net.PortPlaceholder;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import io.fencegate.transport.link.Link;
+import io.fencegate.transport.link.LinkServer;
+import io.fencegate.transport.link.Sealing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -28,10 +26,11 @@ public final class JournalServer implements AutoCloseable {
     /** Beyond this the oldest connection is closed, so a stalled peer cannot keep others out. */
     private static final int CONNECTIONS_MAX = 16;
 
-    private final Queue<Socket> connections = new ConcurrentLinkedQueue<>();
-    private final ServerSocket listener;
+    private final Queue<Link> connections = new ConcurrentLinkedQueue<>();
+    private final LinkServer listener;
     private final MemberJournalFiles files;
     private final long clusterId;
+    private volatile boolean isClosed;
     private volatile Donor donor;
     private volatile LeaderStatus leader;
     private volatile Partition partition;
@@ -40,15 +39,25 @@ public final class JournalServer implements AutoCloseable {
      * Starts to listen. Until {@link #offer} is called, peers only learn whether there is a journal.
      *
      * @param address of this member
+     * @param sealing authenticates the peers
      * @param files of this member
      * @param clusterId that a peer must name
      * @throws UnfitMemberException if the address cannot be bound
      */
-    public JournalServer(final InetSocketAddress address, final MemberJournalFiles files, final long clusterId) {
+    public JournalServer(
+            final InetSocketAddress address,
+            final Sealing sealing,
+            final MemberJournalFiles files,
+            final long clusterId) {
         this.files = files;
         this.clusterId = clusterId;
-        listener = bind(address);
-        start(this::accept);
+        try {
+            listener = new LinkServer(
+                    address, "gate-transfer", sealing, Set.of(Transfer.PURPOSE, Peers.QUERY_PURPOSE), this::serve);
+        } catch (final IOException e) {
+            throw new UnfitMemberException(
+                    "cannot bind the TCP port for journal copies: address=" + address + ": " + e);
+        }
     }
 
     /**
@@ -66,85 +75,55 @@ public final class JournalServer implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietClose(listener);
+        isClosed = true;
+        listener.close();
         connections.forEach(CloseHelper::quietClose);
     }
 
-    private static ServerSocket bind(final InetSocketAddress address) {
-        ServerSocket socket = null;
+    private void serve(final Link link) {
+        connections.add(link);
         try {
-            socket = new ServerSocket();
-            socket.setReuseAddress(true);
-            PortPlaceholder.beforeBind(PortPlaceholder.Protocol.TCP, address.getPort());
-            socket.bind(new InetSocketAddress(address.getHostString(), address.getPort()));
-            return socket;
-        } catch (final IOException e) {
-            CloseHelper.quietClose(socket);
-            throw new UnfitMemberException(
-                    "cannot bind the TCP port for journal copies: address=" + address + ": " + e);
-        }
-    }
-
-    private static void start(final Runnable task) {
-        final Thread thread = new Thread(task, "gate-transfer");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    private void accept() {
-        while (!listener.isClosed()) {
-            try {
-                final Socket socket = listener.accept();
-                connections.add(socket);
-                if (connections.size() > CONNECTIONS_MAX || listener.isClosed()) {
-                    CloseHelper.quietClose(connections.poll());
-                }
-                start(() -> serve(socket));
-            } catch (final IOException e) {
-                LOGGER.debug("cannot accept a connection for a journal copy", e);
+            if (connections.size() > CONNECTIONS_MAX) {
+                CloseHelper.quietClose(connections.poll());
             }
-        }
-    }
-
-    private void serve(final Socket socket) {
-        try (socket) {
-            socket.setSoTimeout(Transfer.READ_TIMEOUT_MS);
-            socket.setTcpNoDelay(true);
-            final DataInputStream in = new DataInputStream(socket.getInputStream());
-            final DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-            final int magic = in.readInt();
-            if (in.readLong() != clusterId) {
-                return;
+            final int magic = link.in().readInt();
+            final boolean isAllowed =
+                    magic == Transfer.END_QUERY || !link.purpose().equals(Peers.QUERY_PURPOSE);
+            if (link.in().readLong() == clusterId && isAllowed && !isClosed) {
+                respond(magic, link);
+                link.out().flush();
             }
-            if (magic == Transfer.MAGIC) {
-                sendJournal(in, out);
-            } else if (magic == Transfer.PASSES_MAGIC && donor != null) {
-                // The receiver verifies its first pass, which takes as long as the journal is large.
-                socket.setSoTimeout(0);
-                socket.setKeepAlive(true);
-                new JournalSender(files.journal(), in, out).sendPasses(donor);
-            } else if (magic == Transfer.PARTITION_QUERY && donor != null) {
-                out.writeInt(partition.index());
-                out.writeInt(partition.count());
-            } else if (magic == Transfer.END_QUERY) {
-                Transfer.write(donor == null ? LogPoint.NONE : awaitEnd(), out);
-            }
-            out.flush();
         } catch (final IOException | UncheckedIOException e) {
             // The receiver reports it and tries again.
-            LOGGER.debug("a journal copy was interrupted: peer={}", socket.getRemoteSocketAddress(), e);
+            LOGGER.debug("a journal copy was interrupted", e);
         } finally {
-            connections.remove(socket);
+            connections.remove(link);
         }
     }
 
-    private void sendJournal(final DataInputStream in, final DataOutputStream out) throws IOException {
+    private void respond(final int magic, final Link link) throws IOException {
+        if (magic == Transfer.MAGIC) {
+            link.timeoutMs(Transfer.READ_TIMEOUT_MS);
+            sendJournal(link);
+        } else if (magic == Transfer.PASSES_MAGIC && donor != null) {
+            // The receiver verifies its first pass, which takes as long as the journal is large.
+            link.timeoutMs(0);
+            new JournalSender(files.journal(), link).sendPasses(donor);
+        } else if (magic == Transfer.PARTITION_QUERY && donor != null) {
+            link.out().writeInt(partition.index());
+            link.out().writeInt(partition.count());
+        } else if (magic == Transfer.END_QUERY) {
+            Transfer.write(donor == null ? LogPoint.NONE : awaitEnd(), link.out());
+        }
+    }
+
+    private void sendJournal(final Link link) throws IOException {
         final Donor journal = donor;
-        out.writeLong(journal != null ? journal.position() : unavailability());
-        out.writeBoolean(journal != null && leader.isServing());
-        out.flush();
-        if (in.read() > 0 && journal != null) {
-            new JournalSender(files.journal(), in, out).send(journal);
+        link.out().writeLong(journal != null ? journal.position() : unavailability());
+        link.out().writeBoolean(journal != null && leader.isServing());
+        link.out().flush();
+        if (link.in().read() > 0 && journal != null) {
+            new JournalSender(files.journal(), link).send(journal);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.fencegate.replica.transfer;
 
 import io.fencegate.replica.state.LogPoint;
+import io.fencegate.transport.link.Sealing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,8 +16,12 @@ import java.util.stream.IntStream;
  * @param clusterId identifies the cluster
  * @param memberId this member
  * @param addresses of all members' servers, by member ID; this member's is the one that it binds
+ * @param sealing authenticates the connections
  */
-public record Peers(long clusterId, int memberId, List<InetSocketAddress> addresses) {
+public record Peers(long clusterId, int memberId, List<InetSocketAddress> addresses, Sealing sealing) {
+    /** The purpose of the keys that allow nothing but {@link #confirmEnd}. */
+    public static final String QUERY_PURPOSE = "backup";
+
     /** {@return the number of other members that run with an open journal} */
     public long countRunning() {
         return IntStream.range(0, addresses.size())
@@ -44,7 +49,7 @@ public record Peers(long clusterId, int memberId, List<InetSocketAddress> addres
     }
 
     private boolean isRunning(final InetSocketAddress address) {
-        try (JournalReceiver peer = new JournalReceiver()) {
+        try (JournalReceiver peer = new JournalReceiver(sealing)) {
             return peer.connect(address, clusterId).position() > 0;
         } catch (final IOException unreachable) {
             return false;
@@ -52,7 +57,7 @@ public record Peers(long clusterId, int memberId, List<InetSocketAddress> addres
     }
 
     private LogPoint queryEnd(final InetSocketAddress address) {
-        try (JournalReceiver peer = new JournalReceiver()) {
+        try (JournalReceiver peer = new JournalReceiver(sealing)) {
             return peer.queryEnd(address, clusterId);
         } catch (final IOException unreachable) {
             return LogPoint.NONE;

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * The protocol for copying a journal, in the encoding of {@link java.io.DataOutput}.
+ * The protocol for copying a journal, on a sealed link, in the encoding of {@link java.io.DataOutput}.
  *
  * <pre>
  *   receiver   MAGIC, clusterId
@@ -29,7 +29,7 @@ import java.util.zip.CRC32C;
  * pass: the end of the retired log as after {@code END_QUERY}, or zeros, and then the files that are not complete yet. A
  * name after {@code DISCARD} is no longer part of the copy. A negative length of a chunk keeps the bytes of the last pass.
  *
- * <p>The same port takes two queries. A member of an earlier release closes the connection instead of responding.
+ * <p>The same port takes two queries. {@link Peers#QUERY_PURPOSE} allows only the second.
  *
  * <pre>
  *   PARTITION_QUERY, clusterId   the index and count of the member's partition
@@ -38,6 +38,9 @@ import java.util.zip.CRC32C;
  * </pre>
  */
 final class Transfer {
+    /** The purpose of the members' keys. */
+    static final String PURPOSE = "journal";
+
     static final int MAGIC = 0x4647_0401;
     static final int PASSES_MAGIC = 0x4647_0402;
     static final String DISCARD = "-";

@@ -3,6 +3,7 @@ package io.fencegate.replica.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fencegate.replica.transfer.Peers;
+import io.fencegate.transport.link.Sealing;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class PeersFileTest {
             recording.enable("jdk.FileForce").withoutThreshold();
             recording.start();
             new PeersFile(directory.resolve("journal"))
-                    .write(new Peers(1, 0, List.of(InetSocketAddress.createUnresolved("localhost", 1))));
+                    .write(new Peers(1, 0, List.of(InetSocketAddress.createUnresolved("localhost", 1)), Sealing.NONE));
             recording.stop();
             recording.dump(events);
         }

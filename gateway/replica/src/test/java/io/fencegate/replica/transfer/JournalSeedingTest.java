@@ -11,6 +11,7 @@ import io.fencegate.journal.JournalIdentity;
 import io.fencegate.journal.JournalRole;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecoveryHandler;
+import io.fencegate.transport.link.Sealing;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What member 0 does with the journal that init has prepared. It has no peers, so nothing is contacted. */
 class JournalSeedingTest implements RecoveryHandler {
-    private static final Peers ALONE = new Peers(7, 0, List.of(InetSocketAddress.createUnresolved("localhost", 0)));
+    private static final Peers ALONE =
+            new Peers(7, 0, List.of(InetSocketAddress.createUnresolved("localhost", 0)), Sealing.NONE);
 
     @TempDir
     private Path member;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.Partition;
+import io.fencegate.core.grant.SealKey;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalCheckpoint;
 import io.fencegate.journal.JournalConfig;
@@ -22,6 +23,7 @@ import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.replica.state.LogPoint;
+import io.fencegate.transport.link.Sealing;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.SyncFailedException;
@@ -42,6 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Copies a journal between members while its files change. */
 class JournalTransferTest implements RecoveryHandler, LeaderStatus {
     private static final long CLUSTER_ID = 7;
+    private static final SealKey KEY = SealKey.parse("11".repeat(SealKey.LENGTH));
+    private static final Sealing SEALED = Sealing.of(purpose -> List.of(KEY.derive(purpose)), Sealing.State.SEALED);
 
     @Test
     void aCopyIsWholeWhenCheckpointAndRetentionFallBetweenItsSteps(@TempDir final Path directory) throws IOException {
@@ -49,8 +53,8 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
         final Path copy = Files.createDirectory(directory.resolve("copy"));
         final InetSocketAddress address = new InetSocketAddress("localhost", PortFinder.inARow("localhost", 1));
         try (Journal journal = Journal.open(new JournalConfig(source, 1 << 20, 0, 64 << 10), this);
-                JournalServer server = new JournalServer(address, new MemberJournalFiles(source), CLUSTER_ID);
-                JournalReceiver receiver = new JournalReceiver()) {
+                JournalServer server = new JournalServer(address, SEALED, new MemberJournalFiles(source), CLUSTER_ID);
+                JournalReceiver receiver = new JournalReceiver(SEALED)) {
             fillSegments(journal);
             JournalCheckpoint.write(source, 0);
             new JournalRetention(source).keepFrom(30, Long.MAX_VALUE);
@@ -87,8 +91,8 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
         }
         final InetSocketAddress address = new InetSocketAddress("localhost", PortFinder.inARow("localhost", 1));
         try (Journal journal = Journal.open(new JournalConfig(source, 1 << 20, 0, 64 << 10), this);
-                JournalServer server = new JournalServer(address, new MemberJournalFiles(source), CLUSTER_ID);
-                JournalReceiver receiver = new JournalReceiver()) {
+                JournalServer server = new JournalServer(address, SEALED, new MemberJournalFiles(source), CLUSTER_ID);
+                JournalReceiver receiver = new JournalReceiver(SEALED)) {
             fillSegments(journal);
             final Donor donor = new RetainingDonor(journal, source);
             donor.lastLocator();
@@ -110,8 +114,8 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
         final Path file = Files.createSymbolicLink(copy.resolve("writer.origin"), Path.of("/dev/null"));
         final InetSocketAddress address = new InetSocketAddress("localhost", PortFinder.inARow("localhost", 1));
         try (Journal journal = Journal.open(new JournalConfig(source, 1 << 20, 0, 64 << 10), this);
-                JournalServer server = new JournalServer(address, new MemberJournalFiles(source), CLUSTER_ID);
-                JournalReceiver receiver = new JournalReceiver()) {
+                JournalServer server = new JournalServer(address, SEALED, new MemberJournalFiles(source), CLUSTER_ID);
+                JournalReceiver receiver = new JournalReceiver(SEALED)) {
             fillSegments(journal);
             server.offer(new RetainingDonor(journal, source), Partition.WHOLE, this);
             receiver.connect(address, CLUSTER_ID);
@@ -127,8 +131,8 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
         final MemberJournalFiles target = new MemberJournalFiles(directory.resolve("joining/journal"));
         final InetSocketAddress address = new InetSocketAddress("localhost", PortFinder.inARow("localhost", 1));
         try (Journal journal = Journal.open(new JournalConfig(source, 1 << 20, 0, 64 << 10), this);
-                JournalServer server = new JournalServer(address, new MemberJournalFiles(source), CLUSTER_ID);
-                JournalMirror mirror = new JournalMirror(target, address, CLUSTER_ID)) {
+                JournalServer server = new JournalServer(address, SEALED, new MemberJournalFiles(source), CLUSTER_ID);
+                JournalMirror mirror = new JournalMirror(target, address, CLUSTER_ID, SEALED)) {
             fillSegments(journal);
             final ChangingDonor donor = new ChangingDonor(journal);
             server.offer(donor, Partition.WHOLE, this);

@@ -44,6 +44,9 @@ public final class FeatureLevel {
     /** The tokens after a restore keep pace with the clock, and an operator can change a running grant delay. */
     public static final int CLOCK_TOKENS = 8;
 
+    /** The nodes refuse each other's traffic unless it is sealed. */
+    public static final int SEALED = 8;
+
     /** The highest level that this release can apply. */
     public static final int SUPPORTED = CLOCK_TOKENS;
 

@@ -145,7 +145,9 @@ final class ArchitectureRules {
                     + "|org\\.agrona\\.(?:collections|checksum)\\.\\w+(?:\\$\\w+)?"
                     + "|org\\.agrona\\.concurrent\\.UnsafeBuffer"
                     + "|java\\.security\\.(?:MessageDigest|GeneralSecurityException)"
-                    + "|javax\\.crypto\\.(?:Mac|spec\\.SecretKeySpec)"
+                    + "|javax\\.crypto\\.(?:Mac|KDF|SecretKey|spec\\.(?:SecretKeySpec|HKDFParameterSpec(?:\\$\\w+)?))"
+                    + "|java\\.security\\.spec\\.AlgorithmParameterSpec"
+                    + "|java\\.nio\\.charset\\.(?:Charset|StandardCharsets)"
                     + "|boolean|byte|short|char|int|long|float|double|void");
 
     /** Of those, the ones that give access to time, threads, randomness or I/O. */

@@ -1,0 +1,165 @@
+package io.fencegate.assembly.secret;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.report.AssemblyException;
+import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.transport.link.Sealing;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import javax.crypto.SecretKey;
+
+/**
+ * A server's seal keys, and what its data directory says about the sealing of its Raft cluster.
+ *
+ * <pre>
+ *   DIR/ROLE.sealed    the cluster is sealed for good
+ *   DIR/ROLE.assumed   this release began the role's log, so the server is sealed unless the operator holds the level
+ * </pre>
+ *
+ * <p>A log without either file is one that 0.5.0 may share. Thread-safe. Instances for the same directory and role learn
+ * of each other's {@link #seal} when they are next asked for keys.
+ */
+public final class StoredSealing implements Sealing {
+    /** A server whose peers form a Raft cluster. The two clusters are sealed independently. */
+    public enum Role {
+        /** A sequencer node, and its host's control port. */
+        SEQUENCER,
+        /** A member of a replicated gateway. */
+        GATEWAY;
+
+        private String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        private String sealedMark() {
+            return label() + ".sealed";
+        }
+
+        private String assumedMark() {
+            return label() + ".assumed";
+        }
+    }
+
+    private final SealKeyFile file;
+    private final Path directory;
+    private final Role role;
+    private volatile List<SealKey> live;
+    private volatile State state;
+    private volatile boolean isStored;
+
+    private StoredSealing(final SealKeyFile file, final Path directory, final Role role, final State state) {
+        this.file = file;
+        this.directory = directory;
+        this.role = role;
+        this.state = state;
+        live = file.live();
+    }
+
+    /**
+     * Returns the sealing of a server that is about to start. Call it before the server creates its Raft directory.
+     *
+     * @param directory the data directory
+     * @throws AssemblyException INVALID if the key file or the directory is unusable, or a sealed server has no key
+     */
+    public static Sealing open(
+            final Configuration configuration,
+            final Optional<SealKeyFile> keys,
+            final Path directory,
+            final Role role) {
+        final State state = stateOf(configuration, directory, role);
+        if (keys.isEmpty()) {
+            if (state == State.SEALED) {
+                throw new AssemblyException(
+                        FailureKind.INVALID,
+                        "the " + role.label() + "'s members seal their traffic, and seal.key.file is not set: dir="
+                                + directory + "; set it to the file that the other members have");
+            }
+            return NONE;
+        }
+        final Sealing sealing = new StoredSealing(keys.get(), directory, role, state);
+        try {
+            if (state == State.ASSUMED) {
+                Files.createDirectories(directory);
+                DataDirectory.mark(directory, role.assumedMark());
+            } else if (state == State.HELD) {
+                // The operator may go back to 0.5.0, and upgrade again.
+                Files.deleteIfExists(directory.resolve(role.assumedMark()));
+            }
+        } catch (final IOException unwritable) {
+            throw DataDirectory.unusable(directory, unwritable);
+        }
+        return sealing;
+    }
+
+    /** Like the other {@code open}, with the keys of {@code seal.key.file}. */
+    public static Sealing open(final Configuration configuration, final Path directory, final Role role) {
+        return open(configuration, SealKeyFile.configured(configuration), directory, role);
+    }
+
+    /** Returns the state of a server that has a key, and changes nothing. */
+    public static State stateOf(final Configuration configuration, final Path directory, final Role role) {
+        if (Files.exists(directory.resolve(role.sealedMark()))) {
+            return State.SEALED;
+        }
+        if (Settings.heldFeatureLevel(configuration).isPresent()) {
+            return State.HELD;
+        }
+        return Files.exists(directory.resolve(role.assumedMark())) || !hasLog(directory.resolve(role.label()))
+                ? State.ASSUMED
+                : State.PENDING;
+    }
+
+    /** Returns the sealing of a process that is no member, and stores no state. */
+    public static Sealing fixed(final List<SealKey> keys, final State state) {
+        return Sealing.of(purpose -> derive(keys, purpose), state);
+    }
+
+    @Override
+    public List<SecretKey> keys(final String purpose) {
+        if (state != State.SEALED && Files.exists(directory.resolve(role.sealedMark()))) {
+            state = State.SEALED;
+        }
+        try {
+            live = file.live();
+        } catch (final AssemblyException beingReplaced) {
+            // The server keeps its keys, and reports the file where it reloads them for the grants.
+        }
+        return derive(live, purpose);
+    }
+
+    @Override
+    public State state() {
+        return state;
+    }
+
+    @Override
+    public void seal() {
+        state = State.SEALED;
+        if (!isStored) {
+            try {
+                DataDirectory.mark(directory, role.sealedMark());
+                isStored = true;
+            } catch (final AssemblyException diskFull) {
+                // The node calls this every second.
+            }
+        }
+    }
+
+    private static List<SecretKey> derive(final List<SealKey> keys, final String purpose) {
+        return keys.stream().map(key -> key.derive(purpose)).toList();
+    }
+
+    private static boolean hasLog(final Path nodes) {
+        return IntStream.range(0, NodeConfig.MEMBERS_MAX)
+                .anyMatch(node -> Files.exists(nodes.resolve("node" + node).resolve("cluster")));
+    }
+}
