@@ -113,7 +113,7 @@ public final class Journal implements AutoCloseable {
             throw new FloorMissingException(directory.root(), "there is no journal");
         }
         try {
-            directory.make();
+            directory.makePrivate();
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot create the journal directory: directory=" + directory.root(), e);
         }

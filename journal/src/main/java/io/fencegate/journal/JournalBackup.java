@@ -1,6 +1,7 @@
 package io.fencegate.journal;
 
 import io.fencegate.codecs.internal.FileTree;
+import io.fencegate.codecs.internal.PrivateDirectory;
 import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.journal.backup.BackupFiles;
 import io.fencegate.journal.backup.Backups;
@@ -219,6 +220,7 @@ public final class JournalBackup {
                     "the target holds more than backups, such as " + name + "; choose a new or empty directory",
                     backups.root());
         });
+        PrivateDirectory.restrict(backups.root());
         try (FileChannel channel =
                         FileChannel.open(backups.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock lock = channel.tryLock()) {
@@ -299,6 +301,8 @@ public final class JournalBackup {
         final Path staging = backups.incomplete();
         final Path journal = Backups.journalOf(staging);
         FileTree.delete(staging);
+        // The root may be a mount point that stays open to other users.
+        new JournalDirectory(staging).make();
         new JournalDirectory(journal).make();
         JournalRole.BACKUP.store(journal);
         final BackupFiles files = new BackupFiles(journal, copier);

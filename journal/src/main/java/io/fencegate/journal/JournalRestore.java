@@ -98,6 +98,7 @@ public final class JournalRestore {
         final WriterLock lock = WriterLock.acquire(directory);
         try {
             requireEmptyTarget();
+            directory.makePrivate();
             JournalRole.RESTORING.store(directory.root());
             copyVerified(progress);
         } finally {

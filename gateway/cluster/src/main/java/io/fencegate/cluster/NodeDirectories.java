@@ -15,6 +15,7 @@ import io.fencegate.cluster.membership.Membership;
 import io.fencegate.cluster.membership.RollbackMark;
 import io.fencegate.cluster.progress.ProgressTracker;
 import io.fencegate.codecs.internal.FileTree;
+import io.fencegate.codecs.internal.PrivateDirectory;
 import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.transport.heartbeat.Heartbeat;
 import java.io.File;
@@ -60,8 +61,6 @@ final class NodeDirectories implements AutoCloseable {
     private static final Pattern DRIVER_FILE = Pattern.compile(
             "publications|images|loss-report\\.dat|fencegate-gateway-errors\\.dat|[-\\w]+\\.(sock|wake)");
 
-    private static final int MODE_OTHERS = 07;
-
     private final Path directory;
     private final FileChannel lockFile;
     private Membership membership;
@@ -85,7 +84,7 @@ final class NodeDirectories implements AutoCloseable {
         FileChannel lockFile = null;
         try {
             Files.createDirectories(directory);
-            closeToOtherUsers(directory);
+            PrivateDirectory.restrict(directory);
             lockFile = openLockFile(directory);
             lock(lockFile, directory);
             checkAeronDirectory(config.storage().aeronDirectory());
@@ -101,18 +100,6 @@ final class NodeDirectories implements AutoCloseable {
         } catch (final RuntimeException e) {
             CloseHelper.quietClose(lockFile);
             throw e;
-        }
-    }
-
-    /**
-     * The log has records and tickets, and the data directory above it may be one that everybody can read. Only the
-     * owner may change the mode, and a pod whose user has changed reaches its volume through the group.
-     */
-    private static void closeToOtherUsers(final Path directory) throws IOException {
-        final int mode = (int) Files.getAttribute(directory, "unix:mode");
-        final boolean isOwner = Files.getOwner(directory).equals(Files.getOwner(Path.of("/proc/self")));
-        if (isOwner && (mode & MODE_OTHERS) != 0) {
-            Files.setAttribute(directory, "unix:mode", mode & ~MODE_OTHERS);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.fencegate.journal.disk;
 
+import io.fencegate.codecs.internal.PrivateDirectory;
 import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.journal.recovery.JournalForeignException;
 import java.io.IOException;
@@ -268,6 +269,22 @@ public final class JournalDirectory {
                 root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---")));
         for (final Path created : missing) {
             SyncedFile.sync(created.getParent());
+        }
+    }
+
+    /**
+     * Like {@link #make}, and also closes a directory that existed before, such as a mount point, to other users.
+     *
+     * @throws JournalForeignException if they could still read it
+     */
+    public void makePrivate() throws IOException {
+        make();
+        PrivateDirectory.restrict(root);
+        if (PrivateDirectory.isOpen(root)) {
+            throw new JournalForeignException(
+                    root.toString(),
+                    "every local user could read its records, and this user cannot change that; have its owner run"
+                            + " chmod o= on it, or use a directory inside it");
         }
     }
 

@@ -5,6 +5,7 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.FailureText;
+import io.fencegate.codecs.internal.PrivateDirectory;
 import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.journal.BackupGuard;
 import io.fencegate.journal.disk.JournalDirectory;
@@ -15,6 +16,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -42,6 +44,10 @@ import java.nio.file.StandardOpenOption;
 public final class DataDirectory implements AutoCloseable {
     private static final String ENDPOINTS_NAME = "endpoints.properties";
     private static final String JOURNAL_MARK = "journal.begun";
+
+    /** The directories that can hold records, including those that a restore or a split has set aside. */
+    private static final String DATA_NAMES =
+            "{sequencer,gateway,journal,journal.*,partition[0-9]*,unsplit-[0-9]*,before-restore*}";
 
     private final FileChannel channel;
     private final FileLock lock;
@@ -76,6 +82,7 @@ public final class DataDirectory implements AutoCloseable {
     public static DataDirectory tryLock(final Path path, final String role) throws IOException {
         requireNoBackup(path);
         Files.createDirectories(path);
+        restrictData(path);
         final FileChannel channel = FileChannel.open(
                 path.resolve(role + ".lock"),
                 StandardOpenOption.CREATE,
@@ -90,6 +97,17 @@ public final class DataDirectory implements AutoCloseable {
         channel.write(StandardCharsets.US_ASCII.encode(
                 Long.toString(ProcessHandle.current().pid())));
         return new DataDirectory(channel, lock);
+    }
+
+    /** The data directory itself may be the user's home, or have files for clients, so its own mode stays. */
+    private static void restrictData(final Path path) throws IOException {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(path, DATA_NAMES)) {
+            for (final Path entry : entries) {
+                if (Files.isDirectory(entry)) {
+                    PrivateDirectory.restrict(entry);
+                }
+            }
+        }
     }
 
     /** Returns the error for a data directory that cannot be written. */
