@@ -260,7 +260,7 @@ class HostChangesTest extends HostFixture {
     }
 
     private ControlClient controlClient() {
-        return new ControlClient(new SealKeyFile(Path.of(secret)).live());
+        return new ControlClient(new SealKeyFile(Path.of(secret)).live(), "");
     }
 
     private void showAtStart(final ControlClient client, final int host, final HostList shown) {

@@ -5,6 +5,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
+import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
@@ -72,7 +73,7 @@ abstract class ChangeCommand implements Callable<Integer> {
                         "pass --secret with the cluster's secret file, or a host's --config"))
                 .live();
         final HostList list =
-                change(new ControlClient(keys), configuration.get(Settings.CLUSTER_MEMBERS), terminal::printNotice);
+                change(new ControlClient(keys, ClusterSecret.fingerprint(configuration)), configuration.get(Settings.CLUSTER_MEMBERS), terminal::printNotice);
         terminal.print(
                 output.json()
                         ? Json.text(Json.object().put("state", result).put("members", list.membersText()))

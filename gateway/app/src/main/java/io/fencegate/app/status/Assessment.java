@@ -54,6 +54,7 @@ final class Assessment {
                 .filter(server -> server.role().equals(Server.SEQUENCER) && isLeader(server))
                 .flatMap(leader -> leader.sealingKey().stream())
                 .forEach(this::assessKeys);
+        impairments.addAll(SealedTraffic.wrongSecrets(clusters));
         servers.stream()
                 .filter(Server::isAboutToStop)
                 .map(Server::host)
@@ -97,6 +98,7 @@ final class Assessment {
     List<String> notes() {
         final List<String> notes = new ArrayList<>(secrets.notes());
         notes.addAll(HeldLevel.notes(servers));
+        notes.addAll(SealedTraffic.notes(clusters));
         servers.stream()
                 .filter(server -> server.role().equals(Server.PROXY) ? outages.isEmpty() : canLoseHost())
                 .filter(server -> !isInService(server))

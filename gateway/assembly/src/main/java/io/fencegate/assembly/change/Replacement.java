@@ -36,6 +36,7 @@ public final class Replacement {
         final Survey survey = Survey.of(
                 client,
                 Stream.concat(Stream.of(newHost, oldHost), known.stream()).toList());
+        survey.requireCurrentSecretFile(client);
         final HostList current = survey.current();
         final int slot = slotOf(current, oldHost, newHost);
         if (current.members().size() == 1) {

@@ -56,6 +56,7 @@ public final class Resize {
         final List<String> hosts =
                 Stream.concat(target.stream(), known.stream()).toList();
         Survey survey = Survey.of(client, hosts);
+        survey.requireCurrentSecretFile(client);
         if (survey.unfinished().isPresent()) {
             finish(survey, survey.unfinished().get());
             survey = Survey.of(client, hosts);

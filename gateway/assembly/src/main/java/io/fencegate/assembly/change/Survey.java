@@ -122,6 +122,16 @@ record Survey(Map<String, HostState> states, HostList current) {
         }
     }
 
+    /** Throws unless the command's secret file is that of a host. An outdated one may still have a live key. */
+    void requireCurrentSecretFile(final ControlClient client) {
+        if (states.values().stream().filter(HostState::hasCluster).noneMatch(client::hasSecretFileOf)) {
+            throw new AssemblyException(
+                    FailureKind.INVALID,
+                    "this command's secret file differs from every host's, so nothing was changed; pass the current"
+                            + " one as --secret, or copy this one to the hosts");
+        }
+    }
+
     /** Throws unless a host has the logins and keys of one that serves. Without a live key, its sequencer node stops. */
     void requireSameSecrets(final ControlClient client, final String host) {
         final String secrets = require(client, host).secrets();

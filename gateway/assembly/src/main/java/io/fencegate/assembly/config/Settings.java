@@ -293,6 +293,12 @@ public final class Settings {
             "If false, fencegate sequencer and fencegate gateway start without a seal key. Any token then raises a"
                     + " fence, even a mistyped one or one of another deployment, and locks the holders out.");
 
+    public static final Setting<Boolean> SERVER_INSECURE = new Setting<>(
+            "server.insecure",
+            "false",
+            Readers.bool(),
+            "If true, a sequencer node or a gateway may listen beyond loopback without logins.");
+
     public static final Setting<Optional<Path>> MEMORY_DIRECTORY = new Setting<>(
             "memory.directory",
             "",
@@ -613,6 +619,7 @@ public final class Settings {
                 FENCES_NAMES_LENGTH,
                 SEAL_KEY_FILE,
                 SEAL_REQUIRED,
+                SERVER_INSECURE,
                 MEMORY_DIRECTORY,
                 SEQUENCER_NODES,
                 SEQUENCER_MEMBERS,

@@ -34,19 +34,32 @@ public final class ControlClient {
 
     private final SealKey.Source keys;
     private final Sealing sealing;
+    private final String secretFile;
 
     /** Creates a host's client. Its live keys are read for each request. */
     public ControlClient(final SealKey.Source keys, final Sealing sealing) {
-        this.keys = keys;
-        this.sealing = sealing;
+        this(keys, sealing, "");
     }
 
     /**
      * Creates a command's client, which also reaches hosts of 0.5.0. Those prove a key too, and no sealed host gives
      * that kind of proof.
+     *
+     * @param secretFile the fingerprint of the file that has the keys, or empty if that is a key file
      */
-    public ControlClient(final List<SealKey> live) {
-        this(() -> live, StoredSealing.fixed(live, Sealing.State.PENDING));
+    public ControlClient(final List<SealKey> live, final String secretFile) {
+        this(() -> live, StoredSealing.fixed(live, Sealing.State.PENDING), secretFile);
+    }
+
+    private ControlClient(final SealKey.Source keys, final Sealing sealing, final String secretFile) {
+        this.keys = keys;
+        this.sealing = sealing;
+        this.secretFile = secretFile;
+    }
+
+    /** Returns false if the caller is a command whose secret file differs from a host's. */
+    public boolean hasSecretFileOf(final HostState host) {
+        return host.secrets().startsWith(secretFile);
     }
 
     /**

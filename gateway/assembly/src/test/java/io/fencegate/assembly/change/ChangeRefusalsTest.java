@@ -40,7 +40,7 @@ final class ChangeRefusalsTest {
 
     private final int port = PortFinder.inARow("127.0.0.1", 4 * PORTS_APART);
     private final List<ControlServer> servers = new ArrayList<>();
-    private final ControlClient client = new ControlClient(KEYS);
+    private final ControlClient client = new ControlClient(KEYS, "");
 
     @AfterEach
     void close() {

@@ -110,6 +110,6 @@ final class ControlPortTest {
     }
 
     private static ControlClient clientWith(final SealKey... keys) {
-        return new ControlClient(List.of(keys));
+        return new ControlClient(List.of(keys), "");
     }
 }
