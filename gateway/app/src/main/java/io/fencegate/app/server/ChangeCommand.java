@@ -72,8 +72,10 @@ abstract class ChangeCommand implements Callable<Integer> {
                 .orElseThrow(() -> new ConfigurationException(
                         "pass --secret with the cluster's secret file, or a host's --config"))
                 .live();
-        final HostList list =
-                change(new ControlClient(keys, ClusterSecret.fingerprint(configuration)), configuration.get(Settings.CLUSTER_MEMBERS), terminal::printNotice);
+        final HostList list = change(
+                new ControlClient(keys, ClusterSecret.fingerprint(configuration)),
+                configuration.get(Settings.CLUSTER_MEMBERS),
+                terminal::printNotice);
         terminal.print(
                 output.json()
                         ? Json.text(Json.object().put("state", result).put("members", list.membersText()))

@@ -10,17 +10,21 @@ import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.assembly.secret.StoredSealing;
+import io.fencegate.assembly.secret.StoredSealing.Role;
 import io.fencegate.client.connection.address.GatewayAddress;
 import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusReport;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.storage.eventloop.EventLoopState;
+import io.fencegate.transport.link.Sealing;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -189,6 +193,8 @@ public final class StatusPorts implements AutoCloseable {
                     .ifPresent(text -> process.put("principals", Long.toString(ClusterSecret.PRINCIPAL.count(text))));
             Settings.heldFeatureLevel(configuration)
                     .ifPresent(level -> process.put("featureLevelHeld", level.toString()));
+            process.put("sequencerSealing", sealingOf(Role.SEQUENCER));
+            process.put("gatewaySealing", sealingOf(Role.GATEWAY));
             keyFile().ifPresent(file -> process.put("keys", fingerprintsOf(file::all)));
             acceptedKeyFile().ifPresent(file -> process.put("acceptedKeys", fingerprintsOf(file::live)));
             report = new StatusReport(process, servers()).format().getBytes(StandardCharsets.US_ASCII);
@@ -200,6 +206,16 @@ public final class StatusPorts implements AutoCloseable {
     private boolean isLoginRequired() {
         return configuration.get(Settings.SEQUENCER_CREDENTIALS_FILE).isPresent()
                 || configuration.get(Settings.GATEWAY_CREDENTIALS_FILE).isPresent();
+    }
+
+    private String sealingOf(final Role role) {
+        if (runsAllRoles) {
+            return "local";
+        }
+        final Sealing.State state = configuredKeys.isEmpty()
+                ? Sealing.State.OFF
+                : StoredSealing.stateOf(configuration, metrics.directory(), role);
+        return state.name().toLowerCase(Locale.ROOT);
     }
 
     private Optional<SealKeyFile> keyFile() {

@@ -217,6 +217,41 @@ class AssessmentTest {
         assertEquals(state, new Assessment(servers).state());
     }
 
+    @ParameterizedTest
+    @CsvSource({"old, 'old,new', old, ''", "new, new, old, c:2", "other, 'old,new', new, a:0"})
+    void aHostWithNoKeyOfTheOthersIsNamed(final String a, final String b, final String c, final String named) {
+        final List<Server> servers = cluster(Server.GATEWAY, 0, "LFF", "abc");
+        servers.get(0).fields().put("acceptedKeys", a);
+        servers.get(1).fields().put("acceptedKeys", b);
+        servers.get(2).fields().put("acceptedKeys", c);
+
+        final Assessment assessment = new Assessment(servers);
+
+        assertEquals(named.isEmpty() ? Assessment.State.HEALTHY : Assessment.State.DEGRADED, assessment.state());
+        assertEquals(
+                named.isEmpty() ? List.of() : List.of("wrong secret on " + named),
+                assessment.reasons().stream().map(line -> line.split(": ")[0]).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "assumed, ''",
+        "pending, the gateway of partition 0 is not sealed yet on b:1",
+        "held,    the gateway of partition 0 is not sealed yet on b:1",
+        "'',      the gateway of partition 0 is not sealed yet on b:1",
+        "off,     the gateway of partition 0 is not sealed on b:1"
+    })
+    void aNoteNamesTheMembersThatAreNotSealed(final String state, final String note) {
+        final List<Server> servers = cluster(Server.GATEWAY, 0, "LFF", "abc");
+        servers.forEach(server -> server.fields().putAll(Map.of("version", "1", "gatewaySealing", "sealed")));
+        servers.get(1).fields().put("gatewaySealing", state);
+
+        final Assessment assessment = new Assessment(servers);
+
+        assertEquals(note, String.join("", assessment.notes()).split(";")[0]);
+        assertEquals(Assessment.State.HEALTHY, assessment.state());
+    }
+
     private static List<Server> cluster(
             final String role, final int partition, final String letters, final String hosts) {
         final List<Server> servers = new ArrayList<>();

@@ -35,12 +35,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ChangeRefusalsTest {
     private static final List<SealKey> KEYS = List.of(SealKey.parse("11".repeat(SealKey.LENGTH)));
     private static final String HAS_BEGUN = "was asked to take a step";
+    private static final String SECRET_FILE = "current";
     private static final int PORTS_APART = 3;
     private static final long CLUSTER = 7;
 
     private final int port = PortFinder.inARow("127.0.0.1", 4 * PORTS_APART);
     private final List<ControlServer> servers = new ArrayList<>();
-    private final ControlClient client = new ControlClient(KEYS, "");
+    private final ControlClient client = new ControlClient(KEYS, SECRET_FILE);
 
     @AfterEach
     void close() {
@@ -93,6 +94,19 @@ final class ChangeRefusalsTest {
         startEmpty(3, new ProxyState(added));
 
         assertFails(outcome, () -> new Replacement(client, step -> {}).run(address(2), address(3), hosts(0)));
+    }
+
+    @Test
+    void anOutdatedSecretFileChangesNothingThoughItsKeyIsLive() {
+        startReady(0, hosts(0, 1, 2), ProxyState.NONE);
+        startReady(1, hosts(0, 1, 2), ProxyState.NONE);
+        startEmpty(3, ProxyState.NONE);
+        final ControlClient outdated = new ControlClient(KEYS, "earlier");
+
+        assertFails("differs from every host's", () -> new Resize(outdated, step -> {}).run(hosts(0), hosts(0)));
+        assertFails(
+                "differs from every host's",
+                () -> new Replacement(outdated, step -> {}).run(address(2), address(3), hosts(0)));
     }
 
     @Test
@@ -172,7 +186,8 @@ final class ChangeRefusalsTest {
             final long decided,
             final List<HostList> plans,
             final ProxyState proxy) {
-        return new HostState(list, status, FeatureLevel.SUPPORTED, 0, decided, false, "", plans, proxy);
+        return new HostState(
+                list, status, FeatureLevel.SUPPORTED, 0, decided, false, SECRET_FILE + "[1]", plans, proxy);
     }
 
     private void start(final int host, final HostState state) {

@@ -28,10 +28,10 @@ final class ControlPortTest {
     private static final SealKey NEW = SealKey.parse("22".repeat(SealKey.LENGTH));
     private static final SealKey OTHER = SealKey.parse("33".repeat(SealKey.LENGTH));
 
-    private final int port = PortFinder.inARow("127.0.0.1", 3);
-    private final String host = "127.0.0.1:" + port;
+    private int port = PortFinder.inARow("127.0.0.1", 3);
+    private String host = "127.0.0.1:" + port;
     private final List<Request> handled = new CopyOnWriteArrayList<>();
-    private final ControlServer server = new ControlServer(
+    private ControlServer server = new ControlServer(
             "127.0.0.1",
             port,
             SealKey.Source.of(OLD),
@@ -61,6 +61,30 @@ final class ControlPortTest {
 
         assertEquals(FailureKind.INVALID, refused.kind());
         assertEquals(List.of(), handled);
+    }
+
+    @Test
+    void theHandshakeOfTheLastReleaseWorksOnlyUntilAHostIsSealed() {
+        final ControlClient old = new ControlClient(SealKey.Source.of(OLD), Sealing.NONE);
+        final ControlClient oldAndForeign = new ControlClient(SealKey.Source.of(OTHER), Sealing.NONE);
+        assertThrows(AssemblyException.class, () -> old.call(host, Request.FOLLOW, Message.EMPTY));
+
+        restartWith(StoredSealing.fixed(List.of(OLD), Sealing.State.PENDING));
+
+        assertThrows(AssemblyException.class, () -> oldAndForeign.call(host, Request.FOLLOW, Message.EMPTY));
+        old.call(host, Request.COPY, Message.EMPTY);
+        assertEquals(List.of(Request.COPY), handled);
+    }
+
+    @Test
+    void aCommandReachesAHostOfTheLastReleaseButASealedHostDoesNot() {
+        restartWith(Sealing.NONE);
+        final ControlClient sealed =
+                new ControlClient(SealKey.Source.of(OLD), StoredSealing.fixed(List.of(OLD), Sealing.State.SEALED));
+
+        assertThrows(AssemblyException.class, () -> sealed.call(host, Request.FOLLOW, Message.EMPTY));
+        clientWith(OLD).call(host, Request.COPY, Message.EMPTY);
+        assertEquals(List.of(Request.COPY), handled);
     }
 
     @ParameterizedTest
@@ -99,6 +123,14 @@ final class ControlPortTest {
         } finally {
             CloseHelper.closeAll(silent);
         }
+    }
+
+    private void restartWith(final Sealing sealing) {
+        server.close();
+        port = PortFinder.inARow("127.0.0.1", 3);
+        host = "127.0.0.1:" + port;
+        server = new ControlServer(
+                "127.0.0.1", port, SealKey.Source.of(OLD), sealing, this::handle, new RecordingListener());
     }
 
     private Message handle(final Request request, final Message message) {

@@ -23,7 +23,9 @@ import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.replica.state.LogPoint;
+import io.fencegate.transport.link.Link;
 import io.fencegate.transport.link.Sealing;
+import io.fencegate.transport.link.WrongKeyException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.SyncFailedException;
@@ -77,6 +79,29 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
                     new SegmentLength().of(source.resolve(copy.relativize(last))),
                     Files.size(last),
                     "the last segment ends with its terminator");
+        }
+    }
+
+    @Test
+    void aPeerWithAnotherKeyOrNoneOrThatOfBackupsGetsNothing(@TempDir final Path directory) throws IOException {
+        final SealKey other = SealKey.parse("22".repeat(SealKey.LENGTH));
+        final InetSocketAddress address = new InetSocketAddress("localhost", PortFinder.inARow("localhost", 1));
+        try (Journal journal = Journal.open(new JournalConfig(directory, 1 << 20, 0, 64 << 10), this);
+                JournalServer server =
+                        new JournalServer(address, SEALED, new MemberJournalFiles(directory), CLUSTER_ID);
+                JournalReceiver foreign = new JournalReceiver(
+                        Sealing.of(purpose -> List.of(other.derive(purpose)), Sealing.State.PENDING));
+                JournalReceiver keyless = new JournalReceiver(Sealing.NONE);
+                Link backup = new Link(SEALED)) {
+            server.offer(new ChangingDonor(journal), Partition.WHOLE, this);
+
+            assertThrows(WrongKeyException.class, () -> foreign.connect(address, CLUSTER_ID));
+            assertThrows(IOException.class, () -> keyless.connect(address, CLUSTER_ID));
+            backup.connect(address, Peers.QUERY_PURPOSE, Transfer.READ_TIMEOUT_MS, Transfer.READ_TIMEOUT_MS);
+            backup.out().writeInt(Transfer.MAGIC);
+            backup.out().writeLong(CLUSTER_ID);
+            backup.out().flush();
+            assertThrows(IOException.class, backup.in()::readLong);
         }
     }
 
