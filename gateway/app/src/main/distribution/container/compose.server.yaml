@@ -18,7 +18,7 @@ x-server: &server
   depends_on:
     secrets: {condition: service_completed_successfully}
   healthcheck:
-    test: [CMD, fencegate, health]
+    test: [CMD, fencegate, status, --local]
     interval: 30s
     timeout: 20s
     start_period: 2m

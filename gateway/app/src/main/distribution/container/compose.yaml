@@ -1,5 +1,5 @@
 # Three sequencer nodes, a replicated gateway and a proxy on one host, with logins and TLS. See docs/reference/role-procedures.md.
-# After the first start, run once: docker compose exec sequencer-0 fencegate sequencer create
+# After the first start, run once: docker compose exec sequencer-0 fencegate server create
 name: fencegate
 
 x-container: &container
@@ -25,7 +25,7 @@ x-server: &server
   depends_on:
     secrets: {condition: service_completed_successfully}
   healthcheck:
-    test: [CMD, fencegate, health]
+    test: [CMD, fencegate, status, --local]
     interval: 30s
     timeout: 20s
     start_period: 2m

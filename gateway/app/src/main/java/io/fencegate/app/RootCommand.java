@@ -9,8 +9,6 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -55,9 +53,9 @@ public abstract class RootCommand implements Callable<Integer> {
         try {
             NativeDirectory.choose(terminal.environment());
             final CommandLine commandLine = commands.get();
-            commandLine.getCommandSpec().versionProvider(new VersionProvider());
+            commandLine.getCommandSpec().versionProvider(() -> new String[] {"fencegate " + Version.number()});
             final int exitCode = commandLine
-                    .registerConverter(Path.class, new PathConverter())
+                    .registerConverter(Path.class, RootCommand::parsePath)
                     .setExpandAtFiles(false)
                     .setOut(terminal.outWriter())
                     .setErr(terminal.errWriter())
@@ -75,27 +73,11 @@ public abstract class RootCommand implements Callable<Integer> {
         }
     }
 
-    /**
-     * Supplies the text of {@code --version}. This and {@link PathConverter} are not lambdas: picocli's class files
-     * are of Java 5, and for a lambda of such an interface, JDK 17 omits the interface and all its implementations from
-     * the class data archive.
-     */
-    private static final class VersionProvider implements IVersionProvider {
-        @Override
-        public String[] getVersion() {
-            return new String[] {"fencegate " + Version.number()};
-        }
-    }
-
-    /** Parses an argument that is a path. */
-    private static final class PathConverter implements ITypeConverter<Path> {
-        @Override
-        public Path convert(final String text) {
-            try {
-                return ValueSyntax.path(text);
-            } catch (final IllegalArgumentException invalid) {
-                throw new CommandLine.TypeConversionException(text + ": " + invalid.getMessage());
-            }
+    private static Path parsePath(final String text) {
+        try {
+            return ValueSyntax.path(text);
+        } catch (final IllegalArgumentException invalid) {
+            throw new CommandLine.TypeConversionException(text + ": " + invalid.getMessage());
         }
     }
 }

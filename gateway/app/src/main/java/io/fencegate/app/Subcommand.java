@@ -51,12 +51,9 @@ import io.fencegate.app.server.ReplaceCommand;
 import io.fencegate.app.server.ResizeCommand;
 import io.fencegate.app.server.SecretCommand;
 import io.fencegate.app.server.SequencerCommand;
-import io.fencegate.app.server.SequencerCreateCommand;
 import io.fencegate.app.server.UpCommand;
-import io.fencegate.app.stat.HealthCommand;
 import io.fencegate.app.stat.StatCommand;
-import io.fencegate.app.stat.StatusCommand;
-import io.fencegate.app.status.DeploymentStatusCommand;
+import io.fencegate.app.status.StatusCommand;
 import io.fencegate.app.timeline.TimelineCommand;
 import java.util.Locale;
 import picocli.CommandLine;
@@ -86,7 +83,6 @@ enum Subcommand {
     REVOKE(Group.LEASES),
     LEASES(Group.LEASES),
     WATCH(Group.LEASES),
-    HEALTH(Group.INSPECT),
     STAT(Group.INSPECT),
     AUDIT(Group.INSPECT),
     TIMELINE(Group.INSPECT),
@@ -159,12 +155,10 @@ enum Subcommand {
             case DEMO -> new DemoCommand(terminal);
             case UP -> new UpCommand(terminal);
             case SERVER -> server(terminal);
-            case STATUS -> new DeploymentStatusCommand(terminal);
+            case STATUS -> new StatusCommand(terminal);
             case DRIVER -> new DriverCommand(terminal);
             case SEQUENCER ->
                 new CommandLine(new SequencerCommand(terminal))
-                        .addSubcommand(new SequencerCreateCommand(terminal))
-                        .addSubcommand(new StatusCommand(terminal))
                         .addSubcommand(new KeysCommand(terminal))
                         .addSubcommand(new AccessCommand(terminal))
                         .addSubcommand(new LimitsCommand(terminal))
@@ -193,7 +187,6 @@ enum Subcommand {
             case LEASES -> new LeasesCommand(terminal);
             case WATCH -> new WatchCommand(terminal);
             case STAT -> new StatCommand(terminal);
-            case HEALTH -> new HealthCommand(terminal);
             case AUDIT -> new AuditCommand(terminal);
             case TIMELINE -> new TimelineCommand(terminal);
             case BACKUP -> new BackupCommand(terminal);

@@ -67,7 +67,7 @@ class DeletedMemoryTest {
         Files.delete(directory.resolve("data/journal/writer.lock"));
 
         assertEquals(5, gateway.awaitExit(), gateway.err());
-        assertEquals("driver READY\n", call("", "health", "driver"));
+        assertTrue(call("", "status", "--local", "driver").matches("(?s).*driver 0 +READY.*"));
         assertTrue(call("", "stat", "gateway").contains("writer.lock"));
     }
 

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 
 /**
  * Three nodes of a deployed sequencer, each a process of its own, with one configuration file for all of them; looked at
- * by {@code sequencer status}. No process outlives it.
+ * by {@code stat}. No process outlives it.
  *
  * <p>One thread.
  */
@@ -168,8 +168,8 @@ final class DeployedNodes implements AutoCloseable {
     /** What each node that lives says of itself. */
     private Map<Integer, Map<String, String>> status() {
         final InProcess status = InProcess.run(
-                "sequencer", "status", "--json", "--dir", stage.directory().toString(), "--config", file.toString());
-        // 3: none runs, or not every one is ready.
+                "stat", "sequencer", "--json", "--dir", stage.directory().toString(), "--config", file.toString());
+        // 3: none runs.
         assertTrue(status.exitCode() == 0 || status.exitCode() == 3, status.err());
         return status.out()
                 .lines()

@@ -57,24 +57,25 @@ class HealthTest {
                 Spawned driver = start("driver");
                 Spawned gateway = start("gateway", "--floor", "0")) {
             assertEquals(200, get("/health").statusCode(), gateway.err() + stat.err());
-            assertEquals("driver READY\ngateway READY\n", run("health").out());
+            assertEquals(List.of("driver 0 READY", "gateway 0/0 READY"), states(run("status", "--local")));
             assertEquals(404, get("/healthz").statusCode());
             assertEquals(503, get("/health/ready/sequencer").statusCode());
 
             gateway.signal("STOP");
             try {
-                Await.slowlyUntil(() -> run("health").exitCode() == 3, () -> "a paused gateway stays ready");
+                Await.slowlyUntil(() -> run("status", "--local").exitCode() == 3, () -> "a paused gateway stays ready");
             } finally {
                 gateway.signal("CONT");
             }
-            Await.slowlyUntil(() -> run("health").exitCode() == 0, () -> "a resumed gateway stays gone");
+            Await.slowlyUntil(() -> run("status", "--local").exitCode() == 0, () -> "a resumed gateway stays gone");
             gateway.kill();
             gateway.awaitExit();
 
             assertEquals(503, get("/health").statusCode());
             assertEquals(503, get("/health/live/gateway").statusCode());
             assertEquals(200, get("/health/ready/driver").statusCode(), driver.err());
-            assertEquals(3, run("health", "--live").exitCode());
+            assertEquals(List.of("driver 0 READY", "gateway 0/0 GONE"), states(run("status", "--local")));
+            assertEquals(0, run("status", "--local", "driver").exitCode());
             assertTrue(run("stat", "gateway").out().contains("GONE"));
             assertTrue(get("/metrics").body().contains("fencegate_gateway_up 0.0"));
         }
@@ -155,10 +156,10 @@ class HealthTest {
     void partitionsAreCheckedAndCountedTogether() throws Exception {
         try (Spawned up = start("up", "--nodes", "1", "--partitions", "2")) {
             assertEquals(
-                    "gateway partition0 READY\ngateway partition1 READY\n",
-                    run("health", "gateway").out(),
+                    List.of("gateway 0/0 READY", "gateway 1/0 READY"),
+                    states(run("status", "--local", "gateway")),
                     up.err());
-            assertEquals(0, run("health").exitCode());
+            assertEquals(0, run("status", "--local").exitCode());
             assertTrue(
                     up.err().lines().allMatch(line -> line.matches("[-\\d]+T[:.\\d]+Z [A-Z]+ fencegate: .*")),
                     up.err());
@@ -197,6 +198,10 @@ class HealthTest {
                 .start();
         final String printed = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, promtool.waitFor(), printed);
+    }
+
+    private static List<String> states(final InProcess status) {
+        return matches("(?m)^([a-z]+ \\S+ [A-Z]+)", status.out().replaceAll(" +", " "));
     }
 
     private Spawned serveMetrics() throws IOException {

@@ -28,8 +28,6 @@ class HelpTest {
                 Stream.of(
                         List.of("server", "secret"),
                         List.of("server", "create"),
-                        List.of("sequencer", "create"),
-                        List.of("sequencer", "status"),
                         List.of("sequencer", "keys"),
                         List.of("sequencer", "access"),
                         List.of("sequencer", "limits"),

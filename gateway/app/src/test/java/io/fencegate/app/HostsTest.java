@@ -38,7 +38,7 @@ class HostsTest {
             awaitReady(up);
             final List<String> inside = List.of("nsenter", "-m", "-t", Long.toString(up.pid()));
             write(inside);
-            run(inside, "sequencer", "status");
+            run(inside, "status", "--local", "sequencer");
 
             // Each further driver there would take the place of a partition's.
             try (Stream<Path> entries = Files.list(Path.of("/proc/" + up.pid() + "/root/dev/shm"))) {
@@ -86,7 +86,7 @@ class HostsTest {
             awaitReady(up);
             for (final String step : List.of("+30", "-3600")) {
                 Files.move(Files.writeString(directory.resolve("next"), step), offset, StandardCopyOption.ATOMIC_MOVE);
-                run(faked, "sequencer", "status");
+                run(faked, "status", "--local", "sequencer");
                 write(faked);
             }
             up.terminate();

@@ -30,12 +30,10 @@ class LostStateTest extends HostFixture {
         final Map<String, String> home = Map.of("XDG_STATE_HOME", directory.toString());
         final String[] node = {"sequencer", "--node=0", "--set=sequencer.members=" + members(1)};
         try (Spawned first = Spawned.start(directory, home, node)) {
-            first.awaitErr("fencegate sequencer create");
-            assertEquals(
-                    0, InProcess.run("sequencer", "create", "--dir=" + data).exitCode());
+            first.awaitErr("fencegate server create");
+            assertEquals(0, InProcess.run("server", "create", "--dir=" + data).exitCode());
             awaitReady(first);
-            assertEquals(
-                    1, InProcess.run("sequencer", "create", "--dir=" + data).exitCode());
+            assertEquals(1, InProcess.run("server", "create", "--dir=" + data).exitCode());
         }
         FileTree.delete(data.resolve("sequencer/node0"));
 

@@ -4,7 +4,7 @@ import io.fencegate.assembly.role.Creation;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Does the work of {@code sequencer create} for the tests that start a sequencer on an empty {@code --dir}. */
+/** Does the work of {@code server create} for the tests that start a sequencer on an empty {@code --dir}. */
 final class NewSequencer {
     private static final String DIR = "--dir";
 

@@ -79,7 +79,7 @@ class ProxyTest {
             assertEquals(2, noFile.exitCode(), noFile.err());
             assertTrue(noFile.err().contains(missing), noFile.err());
         }
-        assertEquals("", run("health", "proxy").out());
+        assertEquals("", run("status", "--local", "proxy").out());
     }
 
     @Test
@@ -199,8 +199,8 @@ class ProxyTest {
 
     private void awaitHealth(final String state) {
         Await.slowlyUntil(
-                () -> run("health", "proxy").out().equals("proxy node0 " + state + "\n"),
-                () -> run("health", "proxy").toString());
+                () -> run("status", "--local", "proxy").out().matches("(?s)[^\n]*\nproxy 0 +" + state + " [^\n]*\n"),
+                () -> run("status", "--local", "proxy").toString());
     }
 
     private Spawned up(final Path credentials) throws IOException {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code sequencer status} tells by its exit code whether the nodes serve. */
+/** {@code status --local} tells by its exit code whether the nodes serve. */
 @Timeout(120)
 class ReadinessTest {
     @TempDir
@@ -49,8 +49,7 @@ class ReadinessTest {
             service.standStill();
             Await.until(() -> status().exitCode() == 3, () -> status().out());
             final InProcess stuck = status();
-            assertTrue(stuck.out().contains("\"readiness\":\"STUCK\""), stuck.out());
-            assertTrue(stuck.err().contains("not ready: node=0 readiness=STUCK"), stuck.err());
+            assertTrue(stuck.out().contains("\"state\":\"STUCK\""), stuck.out());
 
             service.goOn();
             Await.until(() -> status().exitCode() == 0, () -> status().err());
@@ -62,7 +61,7 @@ class ReadinessTest {
     }
 
     private InProcess status() {
-        return InProcess.run("sequencer", "status", "--json", "--dir", directory.toString());
+        return InProcess.run("status", "--local", "sequencer", "--json", "--dir", directory.toString());
     }
 
     /** A service that stands still when it is told to. */

@@ -204,8 +204,8 @@ class RestartTest {
             final InProcess write =
                     call("one\n", "write", "orders", "--ticket", renewed.out().strip());
             assertEquals(0, write.exitCode(), write.err());
-            final InProcess status = call("", "sequencer", "status");
-            assertTrue(status.out().contains("keys: " + second + "\n"), status.out());
+            final InProcess status = call("", "stat", "sequencer", "--json");
+            assertTrue(status.out().contains("\"keys\":[\"" + second + "\"]"), status.out());
         }
         // Its log says everything from the first key on: nobody has taken a snapshot.
         Files.writeString(file, Files.readAllLines(file).get(1) + "\n");

@@ -644,7 +644,7 @@ class SystemTest {
         acquired("counted", "--ttl", "10m");
 
         final InProcess stat = call("", "stat", "--json");
-        final InProcess status = call("", "sequencer", "status", "--json");
+        final InProcess status = call("", "stat", "sequencer", "--json");
         assertEquals(0, status.exitCode(), status.err());
         final InProcess table = call("", "stat", "gateway");
 

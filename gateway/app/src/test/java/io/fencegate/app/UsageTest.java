@@ -201,14 +201,14 @@ class UsageTest {
 
     @Test
     void statOfASystemThatDoesNotRunIsExitCode3() {
-        for (final String[] words : new String[][] {{"stat"}, {"sequencer", "status"}}) {
+        for (final String[] words : new String[][] {{"stat"}, {"status", "--local"}}) {
             final String[] args = Arrays.copyOf(words, words.length + 2);
             args[words.length] = "--dir";
             args[words.length + 1] = directory.toString();
             final InProcess command = InProcess.run(args);
 
             assertEquals(3, command.exitCode(), command.err());
-            assertTrue(command.err().contains("no matching server is running"), command.err());
+            assertTrue(command.err().contains("no matching server"), command.err());
         }
     }
 

@@ -25,13 +25,12 @@ import io.fencegate.replica.backup.CompletenessCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.annotation.Target;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -62,8 +61,8 @@ public final class BackupCommand extends ClientCommand {
     private static final String UNCHANGED = "; no backup was added, and earlier ones are unchanged";
     private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(15);
 
-    /** From a partition's member's journal up to the data directory. */
-    private static final int DEPTH_MAX = 5;
+    /** What a journal's path has after its data directory. */
+    private static final Pattern INSIDE_DATA = Pattern.compile("(/partition\\d+)?(/gateway/node\\d)?(/journal)?$");
 
     @Parameters(
             index = "0",
@@ -96,11 +95,7 @@ public final class BackupCommand extends ClientCommand {
     @Override
     protected Optional<Path> defaultDirectory() {
         final Path given = directory.toAbsolutePath().normalize();
-        return Stream.iterate(given, Objects::nonNull, Path::getParent)
-                .limit(DEPTH_MAX)
-                .filter(path -> Files.exists(DataDirectory.endpointsFile(path)))
-                .findFirst()
-                .or(() -> Optional.of(given));
+        return Optional.of(Path.of("/" + INSIDE_DATA.matcher(given.toString()).replaceFirst("")));
     }
 
     @Override

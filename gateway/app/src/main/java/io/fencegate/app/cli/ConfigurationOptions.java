@@ -13,6 +13,7 @@ import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.Source;
 import io.fencegate.assembly.config.ValueSyntax;
+import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.tuning.Profile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,6 +115,13 @@ public final class ConfigurationOptions {
         }
         NativeDirectory.choose(terminal.environment(), directory(terminal));
         return validate(sources, endpoints);
+    }
+
+    /** Reads the configuration, with the settings that the servers of the data directory have published. */
+    public Configuration readLocal(final Terminal terminal) {
+        final Path endpoints = DataDirectory.endpointsFile(directory(terminal));
+        return read(
+                terminal, Files.isRegularFile(endpoints) ? List.of(Source.published(endpoints)) : List.of(), Map.of());
     }
 
     /**

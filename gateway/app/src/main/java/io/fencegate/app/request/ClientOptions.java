@@ -74,7 +74,7 @@ public final class ClientOptions {
     private ConnectionString url = ConnectionString.parse(ConnectionString.LOCAL);
     private Path defaultDirectory;
 
-    /** Replaces the default of {@code --dir}. If {@code up} runs there, {@code $FENCEGATE_URL} is ignored too. */
+    /** Replaces the default of {@code --dir}. Like that option, it makes the command ignore {@code $FENCEGATE_URL}. */
     void defaultDirectory(final Path directory) {
         defaultDirectory = directory;
     }
@@ -99,6 +99,15 @@ public final class ClientOptions {
         url = parseUrl(terminal);
         final Configuration settings = readSources(terminal);
         return url.hasGatewayParameter() ? withSignatureDefault(settings) : settings;
+    }
+
+    /** Reads the configuration of a command that uses only the data directory, and connects to no server. */
+    public Configuration readLocal(final Terminal terminal) {
+        if (hasUrlFlag() || sequencer != null || gateway != null || aeronDirectory != null) {
+            throw new CommandException(
+                    ExitCode.USAGE, "--local takes no addresses; select servers with --dir and --config");
+        }
+        return configuration.readLocal(terminal);
     }
 
     /** The default of {@link ConnectionString#isSignatureRequired()} also applies to a login from a flag or setting. */
@@ -298,7 +307,7 @@ public final class ClientOptions {
             if (urlText != null) {
                 return ConnectionString.parse(urlText);
             }
-            return hasDirectoryFlag() || defaultDirectory != null && Files.exists(LocalEndpoints.file(defaultDirectory))
+            return hasDirectoryFlag() || defaultDirectory != null
                     ? url
                     : ConnectionString.fromEnvironment(terminal.environment()).orElse(url);
         } catch (final IllegalArgumentException invalid) {

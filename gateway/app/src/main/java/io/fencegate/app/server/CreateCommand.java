@@ -9,20 +9,21 @@ import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.init.HostBootstrap;
+import io.fencegate.assembly.role.Creation;
 import io.fencegate.codecs.text.NameText;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code fencegate server create}: lets a new cluster form. */
+/** {@code fencegate server create}: lets a new deployment form, whichever commands run its servers. */
 @Command(
         name = "create",
         description = {
-            "Declare a cluster new; run once, on its first host.",
-            "Takes the server's --dir and members, before or after the servers start. The cluster forms once all its"
-                    + " hosts run. Without this command, hosts with empty directories only wait for a cluster to"
-                    + " copy from. Never put it into a unit or a start script."
+            "Declare a deployment new; run once, on its first host.",
+            "With separate roles, that is the host of sequencer node 0. Takes that server's --dir and settings, before"
+                    + " or after the servers start. Without this command, servers with empty directories only wait"
+                    + " for others to copy from. Never put it into a unit or a start script."
         },
         footer = {
             "",
@@ -57,23 +58,22 @@ public final class CreateCommand implements Callable<Integer> {
     }
 
     private int execute(final Configuration configuration) {
-        if (host.index(configuration, terminal) != 0) {
+        final Path directory = options.directory(terminal);
+        if (configuration.get(Settings.CLUSTER_MEMBERS).isEmpty()) {
+            new Creation(directory).request();
+        } else if (host.index(configuration, terminal) == 0) {
+            new HostBootstrap(configuration, directory, 0).request();
+        } else {
             throw new CommandException(
                     ExitCode.USAGE,
                     "a cluster is created on its first host: run this command on "
                             + configuration.get(Settings.SEQUENCER_MEMBERS).get(0));
         }
-        final Path directory = options.directory(terminal);
-        new HostBootstrap(configuration, directory, 0).request();
-        terminal.print(requested(directory, output.json()));
-        terminal.printNotice("the cluster forms once fencegate server runs on all its hosts");
+        terminal.print(
+                output.json()
+                        ? Json.text(Json.object().put("state", "REQUESTED").put("dir", directory.toString()))
+                        : NameText.printable("REQUESTED dir=" + directory));
+        terminal.printNotice("the cluster forms once all its servers run, the first of them with this directory");
         return ExitCode.DONE.code();
-    }
-
-    /** Returns the line that confirms a request. */
-    static String requested(final Path directory, final boolean isJson) {
-        return isJson
-                ? Json.text(Json.object().put("state", "REQUESTED").put("dir", directory.toString()))
-                : NameText.printable("REQUESTED dir=" + directory);
     }
 }

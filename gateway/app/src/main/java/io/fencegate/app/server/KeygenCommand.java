@@ -10,7 +10,6 @@ import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.grant.SealKey;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -71,11 +70,12 @@ public final class KeygenCommand extends ClientCommand {
         return super.call();
     }
 
-    /** The key file of {@code up} is in its data directory. */
+    /** A file with the name that {@code up} gives its key selects the servers of its directory. */
     @Override
     protected Optional<Path> defaultDirectory() {
-        return Optional.ofNullable(file.toAbsolutePath().normalize().getParent())
-                .filter(parent -> Files.exists(DataDirectory.endpointsFile(parent)));
+        final Path absolute = file.toAbsolutePath().normalize();
+        return Optional.ofNullable(absolute.getParent())
+                .filter(parent -> DataDirectory.sealKey(parent).equals(absolute));
     }
 
     @Override
@@ -85,7 +85,7 @@ public final class KeygenCommand extends ClientCommand {
         if (!hasSequencer()) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "--retire must ask the sequencer which key is in use; pass a host's --config, or --url");
+                    "--retire must ask the sequencer which key is in use; pass a host's --config or --dir, or --url");
         }
     }
 
@@ -97,7 +97,7 @@ public final class KeygenCommand extends ClientCommand {
             throw new CommandException(
                     ExitCode.USAGE,
                     "the sequencer seals with no key of this file: file=" + file
-                            + "; select the file's own servers with --config or --url, or use their current file");
+                            + "; select the file's own servers with --config, --dir or --url, or use their current file");
         }
         if (live.get(0) == retired) {
             throw new CommandException(

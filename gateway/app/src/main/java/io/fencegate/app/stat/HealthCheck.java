@@ -1,5 +1,7 @@
 package io.fencegate.app.stat;
 
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
 import io.fencegate.assembly.config.Configuration;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,6 +44,10 @@ final class HealthCheck {
 
     /** Creates a check of one role, or of all if {@code role} is null. */
     static HealthCheck of(final Configuration configuration, final Path directory, final String role) {
+        if (role != null && !ROLES.contains(role)) {
+            throw new CommandException(
+                    ExitCode.USAGE, "no such role: " + role + "; expected one of " + String.join(", ", ROLES));
+        }
         return new HealthCheck(
                 () -> RunningServers.of(configuration, directory).read(),
                 () -> StoredServers.of(configuration, directory),

@@ -142,15 +142,6 @@ final class RunningServers {
         return stats;
     }
 
-    /**
-     * Reads the counters of the running sequencer nodes, in node order.
-     *
-     * @throws CommandException USAGE if a file cannot be read
-     */
-    List<ServerStats> readNodes() {
-        return readEach(nodes);
-    }
-
     private List<ServerStats> readEach(final List<Path> directories) {
         final List<ServerStats> stats = new ArrayList<>();
         for (final Path node : directories) {

@@ -1,8 +1,6 @@
 package io.fencegate.app.stat;
 
-import io.fencegate.app.output.Json;
 import io.fencegate.storage.eventloop.EventLoopState;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The liveness and readiness of one server.
@@ -53,13 +51,5 @@ record ServerHealth(String role, String name, String state) {
     /** Returns the role and, if there is one, the name. */
     String title() {
         return (role + " " + name).strip();
-    }
-
-    ObjectNode json() {
-        final ObjectNode json = Json.object().put("role", role);
-        if (!name.isEmpty()) {
-            json.put("name", name);
-        }
-        return json.put("live", isLive()).put("ready", isReady()).put("state", state);
     }
 }

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -99,15 +98,6 @@ final class ServerStats {
     /** Returns a number, or the fallback if it is missing. */
     long number(final String counter, final long fallback) {
         return values.get(counter) instanceof Long value ? value : fallback;
-    }
-
-    /** Formats a group as {@code name=value} pairs on one line, or as a dash if it is empty. */
-    String group(final String group) {
-        final StringJoiner text = new StringJoiner(" ").setEmptyValue("-");
-        if (values.get(group) instanceof Map<?, ?> members) {
-            members.forEach((member, count) -> text.add(member + "=" + count));
-        }
-        return text.toString();
     }
 
     /**

@@ -1,10 +1,16 @@
 package io.fencegate.app.stat;
 
 import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.lifecycle.ShutdownSignal;
 import io.fencegate.app.output.Json;
+import io.fencegate.app.output.OutputClosedException;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.output.TextStyle;
+import io.fencegate.app.request.Durations;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -46,7 +52,18 @@ public final class StatCommand implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
-    private StatOptions options;
+    private OutputOptions output;
+
+    @Mixin
+    private ConfigurationOptions options;
+
+    @Option(
+            names = "--watch",
+            paramLabel = "TIME",
+            arity = "0..1",
+            fallbackValue = "1s",
+            description = "Repeat at this interval (1s if TIME is omitted) until Ctrl-C.")
+    private String interval;
 
     @Parameters(
             paramLabel = "ROLE",
@@ -71,10 +88,45 @@ public final class StatCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        requireRole(role);
-        return metrics == null
-                ? options.run(terminal, this::read, this::print)
-                : options.serve(terminal, role, address(metrics));
+        if (metrics != null && (interval != null || output.json() || options.printOnly())) {
+            throw new CommandException(
+                    ExitCode.USAGE, "--metrics cannot be combined with --watch, --json or --print-config");
+        }
+        return options.run(terminal, output.json(), options.readLocal(terminal), configuration -> {
+            final HealthCheck servers = HealthCheck.of(configuration, options.directory(terminal), role);
+            if (metrics != null) {
+                serve(servers, address(metrics));
+            } else if (interval != null) {
+                watch(servers, Durations.read("--watch", interval, 50).toMillis());
+            } else {
+                print(servers.read());
+            }
+            return ExitCode.DONE.code();
+        });
+    }
+
+    private void serve(final HealthCheck servers, final InetSocketAddress address) {
+        try (ShutdownSignal shutdown = ShutdownSignal.install();
+                MetricsServer server = MetricsServer.start(address, servers)) {
+            terminal.printNotice(
+                    "serving metrics: http://" + address.getHostString() + ":" + server.port() + "/metrics");
+            shutdown.await();
+        } catch (final IOException unusable) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot listen: address=" + address.getHostString() + ":" + address.getPort() + " reason="
+                            + unusable.getMessage());
+        }
+    }
+
+    private void watch(final HealthCheck servers, final long intervalMs) {
+        try (ShutdownSignal shutdown = ShutdownSignal.install()) {
+            do {
+                print(servers.read());
+            } while (!shutdown.await(intervalMs));
+        } catch (final OutputClosedException closed) {
+            // The reader of a pipe has seen enough.
+        }
     }
 
     private static InetSocketAddress address(final String text) {
@@ -89,31 +141,22 @@ public final class StatCommand implements Callable<Integer> {
         return address;
     }
 
-    private List<ServerStats> read(final RunningServers running) {
-        return running.read().stream()
-                .filter(found -> role == null || found.role().equals(role))
-                .toList();
-    }
-
-    private ExitCode print(final List<ServerStats> stats) {
+    private void print(final List<ServerStats> stats) {
+        if (stats.isEmpty()) {
+            throw new CommandException(
+                    ExitCode.NOT_REACHABLE,
+                    "no matching server is running on this host: dir=" + options.directory(terminal)
+                            + "; start one with: fencegate up, or select a running system with --dir or --config");
+        }
         final String time = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
-        if (options.json()) {
+        if (output.json()) {
             stats.forEach(found -> terminal.print(Json.text(found.json().put("time", time))));
-            return ExitCode.DONE;
+            return;
         }
         terminal.print(terminal.screen().out(TextStyle.BOLD, String.format(ROW, "ROLE", "COUNTER", "VALUE")));
         for (final ServerStats found : stats) {
             final String who = (found.role() + " " + found.name()).strip();
             found.lines(zeros).forEach((counter, value) -> terminal.print(String.format(ROW, who, counter, value)));
-        }
-        return ExitCode.DONE;
-    }
-
-    static void requireRole(final String role) {
-        if (role != null && !HealthCheck.ROLES.contains(role)) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "no such role: " + role + "; expected one of " + String.join(", ", HealthCheck.ROLES));
         }
     }
 }

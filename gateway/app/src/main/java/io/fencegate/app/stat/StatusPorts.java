@@ -17,7 +17,6 @@ import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusReport;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.storage.eventloop.EventLoopState;
 import io.fencegate.transport.link.Sealing;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,8 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.slf4j.event.Level;
@@ -44,30 +41,6 @@ import org.slf4j.event.Level;
 public final class StatusPorts implements AutoCloseable {
     /** A flood of connections makes no more reports than this allows. */
     private static final long REUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
-    private static final Pattern NAME = Pattern.compile("(?:partition(\\d+)/?)?(?:node(\\d+))?");
-
-    private static final List<String> COUNTERS = List.of(
-            "nodeRole",
-            "leadershipTerm",
-            "positionCommitted",
-            "positionApplied",
-            "journalPosition",
-            "grantsWithheldMs",
-            "featureLevel",
-            "leases",
-            "journals",
-            "fences",
-            "fencesMax",
-            "nameBytes",
-            "nameBytesMax",
-            "diskBytes",
-            "diskFreeBytes",
-            "diskFull",
-            "syncNs",
-            "commitNs",
-            "commitPendingNs",
-            "listen");
 
     private final Configuration configuration;
     private final ProcessMetrics metrics;
@@ -243,7 +216,7 @@ public final class StatusPorts implements AutoCloseable {
     private List<Map<String, String>> servers() {
         final List<Map<String, String>> servers = metrics.read().stream()
                 .filter(server -> !server.role().equals("driver"))
-                .map(this::fieldsOf)
+                .map(server -> ReportFields.of(server, configuration))
                 .collect(Collectors.toCollection(ArrayList::new));
         final String listen = configuration.text(Settings.PROXY_LISTEN);
         if (metrics.isHost()
@@ -252,30 +225,5 @@ public final class StatusPorts implements AutoCloseable {
             servers.add(Map.of("role", ProxyStats.ROLE, "state", metrics.stateOfMissing(), "listen", listen));
         }
         return servers;
-    }
-
-    private Map<String, String> fieldsOf(final ServerStats server) {
-        final Map<String, String> fields = new HashMap<>();
-        for (final String counter : COUNTERS) {
-            if (!server.text(counter).equals("-")) {
-                fields.put(counter, server.text(counter));
-            }
-        }
-        fields.put("role", server.role());
-        fields.put("state", ServerHealth.of(server).state());
-        Optional.ofNullable(server.lines(true).get("limits leases")).ifPresent(limit -> fields.put("leasesMax", limit));
-        if (server.role().equals("sequencer")) {
-            Optional.ofNullable(server.lines(true).get("keys")).ifPresent(keys -> fields.put("liveKeys", keys));
-        }
-        final Matcher name = NAME.matcher(server.name());
-        if (name.matches()) {
-            fields.put("node", name.group(2) == null ? "0" : name.group(2));
-            if (server.role().equals("gateway")) {
-                final int own = configuration.get(Settings.GATEWAY_PARTITION).index();
-                fields.put("partition", name.group(1) == null ? Integer.toString(own) : name.group(1));
-                fields.put("serving", Boolean.toString(server.text("state").equals(EventLoopState.SERVING.name())));
-            }
-        }
-        return fields;
     }
 }

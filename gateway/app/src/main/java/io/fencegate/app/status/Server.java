@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * One server of a deployment, as it has described itself. Immutable.
  *
- * @param role sequencer, gateway or proxy
+ * @param role sequencer, gateway, proxy or, on this host, driver
  * @param partition a gateway's, and otherwise 0
  * @param node its index in its cluster
  * @param address where clients reach it
@@ -29,6 +29,17 @@ record Server(String role, int partition, int node, String address, String host,
     /** A write may wait for two syncs, and clients give up after 10 s by default. */
     private static final long STALLED_SYNC_MS = 5000;
 
+    /** Returns a server of this host, whose counters have neither an address nor a version. */
+    static Server local(final Map<String, String> fields) {
+        return new Server(
+                fields.get("role"),
+                Integer.parseInt(fields.getOrDefault("partition", "0")),
+                Integer.parseInt(fields.get("node")),
+                "local",
+                "local",
+                fields);
+    }
+
     /** Returns the name of its cluster, for messages. */
     String cluster() {
         return role.equals(GATEWAY) ? "the gateway of partition " + partition : "the " + role;
@@ -41,6 +52,11 @@ record Server(String role, int partition, int node, String address, String host,
         }
         final String state = fields.getOrDefault("state", UNREACHABLE);
         return state.equals("READY") && number("diskFull").orElse(0) == 1 ? "DISK_FULL" : state;
+    }
+
+    /** Returns what its readiness probe does, which a full or stalled disk does not fail. */
+    boolean reportsReady() {
+        return "READY".equals(fields.get("state"));
     }
 
     boolean isReady() {

@@ -16,6 +16,10 @@ final class StatusPrinter {
     private static final List<String> HEADER =
             List.of("SERVER", "ADDRESS", "STATE", "ROLE", "LAG", "DISK", "TABLE", "SYNC", "COMMIT", "VERSION");
 
+    /** The others need the reports of all servers, or of their processes. */
+    private static final List<String> LOCAL_HEADER =
+            List.of("SERVER", "STATE", "ROLE", "DISK", "TABLE", "SYNC", "COMMIT");
+
     private static final List<String> NUMBERS = List.of(
             "leadershipTerm",
             "diskBytes",
@@ -50,11 +54,19 @@ final class StatusPrinter {
                 .set("notes", Json.strings(assessment.notes()))));
     }
 
+    /** Prints only the servers, because those of one host allow no verdict on the deployment. */
+    void printLocal(final boolean isJson) {
+        if (isJson) {
+            assessment
+                    .servers()
+                    .forEach(server -> terminal.print(Json.text(json(server).remove(List.of("address", "lag")))));
+        } else {
+            printRows(LOCAL_HEADER);
+        }
+    }
+
     void printTable() {
-        final List<List<String>> rows = new ArrayList<>(List.of(HEADER));
-        assessment.servers().forEach(server -> rows.add(row(server)));
-        terminal.print(terminal.screen().out(TextStyle.BOLD, aligned(HEADER, rows)));
-        rows.stream().skip(1).forEach(row -> terminal.print(aligned(row, rows)));
+        printRows(HEADER);
         terminal.print(assessment.state() + " canLoseHost=" + assessment.canLoseHost());
         assessment.reasons().forEach(reason -> terminal.print("  " + reason));
         assessment.servers().stream()
@@ -62,6 +74,16 @@ final class StatusPrinter {
                 .forEach(server -> terminal.print(
                         "  " + server.address() + ": " + server.fields().get("reason")));
         assessment.notes().forEach(note -> terminal.print("note: " + note));
+    }
+
+    private void printRows(final List<String> header) {
+        final List<List<String>> rows = new ArrayList<>(List.of(header));
+        for (final Server server : assessment.servers()) {
+            final List<String> cells = row(server);
+            rows.add(header.stream().map(HEADER::indexOf).map(cells::get).toList());
+        }
+        terminal.print(terminal.screen().out(TextStyle.BOLD, aligned(header, rows)));
+        rows.stream().skip(1).forEach(row -> terminal.print(aligned(row, rows)));
     }
 
     private ObjectNode json(final Server server) {
@@ -109,7 +131,7 @@ final class StatusPrinter {
         if (assessment.isLeader(server)) {
             return "leader";
         }
-        return server.isReady() && !server.role().equals(Server.PROXY) ? "follower" : "-";
+        return server.isReady() && List.of(Server.SEQUENCER, Server.GATEWAY).contains(server.role()) ? "follower" : "-";
     }
 
     /** Returns the use of whichever limit is closer. */

@@ -102,7 +102,7 @@ class HostConditionsIT {
             ip link set lo up
             fencegate keygen seal.key >/dev/null
             export FENCEGATE_SEAL_KEY_FILE="$PWD/seal.key"
-            fencegate sequencer create >/dev/null
+            fencegate server create >/dev/null
             serve sequencer --node 0 --set 'sequencer.members=[::1]:9000'
             serve driver
             serve gateway --floor 0 --set 'gateway.udp.requests=[::1]:9100' --set 'gateway.udp.answers=[::1]:9101'

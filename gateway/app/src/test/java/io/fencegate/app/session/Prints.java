@@ -13,9 +13,6 @@ final class Prints {
             Pattern.compile("(\\S+Z INFO )?fencegate: (waiting for|\\w+ is still starting|the lease may expire soon"
                     + "|(reading|verifying) the journal: dir=|copying the backup).*");
 
-    /** A row of sequencer status: how far the node is, and of how many clients it knows by now. */
-    private static final Pattern NODE = Pattern.compile("^\\d ROLE ");
-
     private static final String[][] VARYING = {
         {"fg1\\.[^ \"]+", "TICKET"},
         {"\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "TIME"},
@@ -25,7 +22,6 @@ final class Prints {
         {"localhost:\\d+", "localhost:PORT"},
         {"\\b(LEADER|FOLLOWER)\\b", "ROLE"},
         {"syncedPosition=\\d+", "syncedPosition=N"},
-        {"leader: node \\d", "leader: node N"},
         {"\\b\\d{3,}\\b", "N"},
         {"\\b\\d{3,}ms\\b", "Nms"},
         {" \\d+s(?= +N ms )", " AGE"},
@@ -62,6 +58,6 @@ final class Prints {
         for (final String[] rule : VARYING) {
             plain = plain.replaceAll(rule[0], rule[1]);
         }
-        return NODE.matcher(plain).find() ? plain.replaceAll("\\d+", "N") : plain.strip();
+        return plain.strip();
     }
 }

@@ -90,7 +90,7 @@ class RunningServersTest {
             final ServerStats gateway =
                     RunningServers.of(configuration, directory).read().get(0);
             assertEquals("GONE", gateway.text("state"));
-            assertEquals("java.lang.IllegalStateException: it died of this=2", gateway.group("errorLog"));
+            assertEquals("2", gateway.lines(true).get("errorLog java.lang.IllegalStateException: it died of this"));
         }
     }
 }

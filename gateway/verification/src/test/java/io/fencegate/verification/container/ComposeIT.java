@@ -89,8 +89,8 @@ final class ComposeIT {
             launch(name);
         }
         Await.slowlyUntil(
-                () -> servers.get(operator).toString().contains("fencegate sequencer create"), servers::toString);
-        exec(operator, List.of("fencegate", "sequencer", "create")).succeed();
+                () -> servers.get(operator).toString().contains("fencegate server create"), servers::toString);
+        exec(operator, List.of("fencegate", "server", "create")).succeed();
         start(List.of());
         for (final String name : List.of("sequencer-1", "gateway-1", "proxy")) {
             final List<String> test = services.get(name).at("healthcheck.test").texts();

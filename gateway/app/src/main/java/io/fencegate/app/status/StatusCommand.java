@@ -6,6 +6,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.ClientOptions;
+import io.fencegate.app.stat.ReportFields;
 import io.fencegate.assembly.config.ClientSettings;
 import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.ClusterSettings;
@@ -14,14 +15,16 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.client.connection.address.GatewayAddress;
 import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.client.relay.ProxyAddresses;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** {@code fencegate status}: shows every server of a deployment, from any host. */
+/** {@code fencegate status}: shows every server of a deployment, or those of this host. */
 @Command(
         name = "status",
         description = {
@@ -32,19 +35,21 @@ import picocli.CommandLine.Mixin;
                     + " leases. SYNC and COMMIT are the latest times of a disk sync and of a Raft commit. Given"
                     + " the cluster's secret file, as --credentials or in --config, it names the logins that a host lacks.",
             "Given the URL of proxies, it has one of them ask the servers. That needs no quorum either, but any"
-                    + " principal's login if the servers require logins."
+                    + " principal's login if the servers require logins.",
+            "With --local, it reads the counters of the servers that run or have files in --dir, and sends no requests."
         },
         footer = {
             "",
             "Example:",
             "  $ fencegate status --url fencegate://a,b,c",
             "  $ fencegate status --url 'fencegate+tls://a,b,c?ca=ca.crt&credentials=app.login'",
+            "  $ fencegate status --local --dir /var/lib/fencegate",
             "",
             "Exit codes: 0 every server is ready; 1 it serves, but a server is slow or not ready; 2 invalid usage,"
                     + " or a refused login;"
-                    + " 3 the sequencer or a partition does not serve, or cannot be reached."
+                    + " 3 the sequencer or a partition does not serve, or cannot be reached; with --local, a server is not ready, or there is none."
         })
-public final class DeploymentStatusCommand implements Callable<Integer> {
+public final class StatusCommand implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final Terminal terminal;
@@ -55,12 +60,44 @@ public final class DeploymentStatusCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions options;
 
-    public DeploymentStatusCommand(final Terminal terminal) {
+    @Option(
+            names = "--local",
+            paramLabel = "ROLE",
+            arity = "0..1",
+            description = "Check only the servers on this host, or only its gateway, driver, sequencer or proxy.")
+    private String localRole;
+
+    public StatusCommand(final Terminal terminal) {
         this.terminal = terminal;
     }
 
     @Override
     public Integer call() {
+        return localRole == null ? checkDeployment() : checkHost();
+    }
+
+    private int checkHost() {
+        final Configuration configuration = options.readLocal(terminal);
+        if (options.printOnly()) {
+            ConfigurationOptions.print(configuration, terminal, output.json());
+            return ExitCode.DONE.code();
+        }
+        final Path directory = options.directory(terminal);
+        final List<Server> servers =
+                ReportFields.ofDirectory(configuration, directory, localRole.isEmpty() ? null : localRole).stream()
+                        .map(Server::local)
+                        .toList();
+        if (servers.isEmpty()) {
+            throw new CommandException(
+                    ExitCode.NOT_REACHABLE,
+                    "no matching server runs or has files here: dir=" + directory
+                            + "; select a system with --dir or --config");
+        }
+        new StatusPrinter(new Assessment(servers), terminal).printLocal(output.json());
+        return (servers.stream().allMatch(Server::reportsReady) ? ExitCode.DONE : ExitCode.NOT_REACHABLE).code();
+    }
+
+    private int checkDeployment() {
         final Configuration given = options.read(terminal);
         final Optional<ProxyAddresses> proxies = options.proxies(given);
         final Configuration configuration = proxies.isPresent() ? given : ClientSettings.withMembersAsEndpoints(given);
@@ -113,7 +150,7 @@ public final class DeploymentStatusCommand implements Callable<Integer> {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,
                     "no server with a network address is running in dir=" + options.directory(terminal)
-                            + "; pass --url fencegate://HOSTS, or use fencegate health on the server's host");
+                            + "; pass --url fencegate://HOSTS, or --local on the server's host");
         }
         try {
             return new Survey(ReportSource.ofServers(timeoutOf(configuration)))
