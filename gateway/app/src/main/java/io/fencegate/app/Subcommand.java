@@ -43,7 +43,6 @@ import io.fencegate.app.server.DoctorCommand;
 import io.fencegate.app.server.DriverCommand;
 import io.fencegate.app.server.GatewayCommand;
 import io.fencegate.app.server.HostCommand;
-import io.fencegate.app.server.HostRestoreCommand;
 import io.fencegate.app.server.InitCommand;
 import io.fencegate.app.server.KeygenCommand;
 import io.fencegate.app.server.ProxyCommand;
@@ -211,7 +210,7 @@ enum Subcommand {
         return new CommandLine(new HostCommand(terminal))
                 .addSubcommand(new SecretCommand(terminal))
                 .addSubcommand(new CreateCommand(terminal))
-                .addSubcommand(new HostRestoreCommand(terminal))
+                .addSubcommand(RestoreCommand.ofServer(terminal))
                 .addSubcommand(new ResizeCommand(terminal))
                 .addSubcommand(new ReplaceCommand(terminal));
     }

@@ -5,304 +5,272 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.lifecycle.TerminalListener;
 import io.fencegate.app.output.Json;
-import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.ClientCommand;
+import io.fencegate.app.request.Durations;
+import io.fencegate.app.server.ClusterOptions;
+import io.fencegate.app.server.OwnHost;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.directory.DataDirectory;
-import io.fencegate.assembly.directory.GatewayDirectory;
-import io.fencegate.assembly.directory.PartitionDirectories;
-import io.fencegate.assembly.process.Components;
-import io.fencegate.assembly.registry.BackupHistory;
 import io.fencegate.assembly.registry.NewFloor;
-import io.fencegate.assembly.registry.StoredJournal;
-import io.fencegate.assembly.report.FailureText;
-import io.fencegate.assembly.restore.Completeness;
-import io.fencegate.assembly.restore.RestoredUp;
+import io.fencegate.assembly.registry.Site;
+import io.fencegate.assembly.restore.Restore;
+import io.fencegate.assembly.restore.RestoreTarget;
 import io.fencegate.assembly.restore.RulesChange;
-import io.fencegate.assembly.role.StoppedSequencer;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.checkin.TokenFloors;
-import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;
-import io.fencegate.journal.FloorMissingException;
-import io.fencegate.journal.JournalConfig;
-import io.fencegate.journal.JournalInUseException;
-import io.fencegate.journal.JournalRestore;
-import io.fencegate.journal.backup.Backups;
-import io.fencegate.journal.backup.Manifest;
-import io.fencegate.journal.backup.UnusableDirectoryException;
-import io.fencegate.journal.disk.JournalDirectory;
-import io.fencegate.journal.recovery.JournalCorruptException;
-import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.sequencer.bootstrap.LeaseSettings;
-import io.fencegate.storage.PartitionFile;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
-/** {@code fencegate restore}: copies a backup into an empty journal directory and sets a token floor. */
+/** {@code fencegate restore}: rebuilds a cluster, the directory of {@code up}, or a gateway beside its sequencer. */
 @Command(
         name = "restore",
         description = {
-            "Restore a gateway's journal from a backup.",
-            "Verifies the backup, copies it into the empty journal directory of --dir or --config, and sets a token"
-                    + " floor, so that no earlier token is accepted again. The floor is a new token from the sequencer. If"
-                    + " 'fencegate up' is stopped, its sequencer is started for this. Writes after the backup are lost.",
-            "The gateway's next init registers the restored journal in place of the old one.",
-            "A rebuilt sequencer also gets the backup's access rules and limits. Rules or limits that were set in the"
-                    + " sequencer are never overwritten."
+            "Restore a lost cluster or gateway; run once, on one host.",
+            "Takes that server's --dir and settings. Verifies and copies the journal, and sets a token floor, so that no"
+                    + " earlier ticket is accepted again. Then start all servers, the others with empty directories. If"
+                    + " the command is interrupted, run it again.",
+            "With cluster.members, or as 'server restore', it rebuilds the whole cluster, on any hosts. Otherwise it"
+                    + " restores a gateway, and takes the floor from the sequencer. The old data of a host or a member is"
+                    + " set aside; a single gateway's journal directory must be empty. Member 0 of a replicated gateway gets"
+                    + " the journal, unless --node names another.",
+            "A new sequencer gets the old access rules and limits, and grants nothing until the old leases have ended."
         },
         footer = {
             "",
             "Examples:",
-            "  $ fencegate restore /backup/fencegate --dir /var/lib/fencegate",
+            "  $ fencegate restore /backup/fencegate --dir /srv/fg --config fg.properties",
             "  $ fencegate restore /backup/fencegate --drill --dir /tmp/drill",
             "  $ fencegate restore /backup/fencegate --rules-only --credentials root.login",
             "",
-            "Exit codes: 0 restored; 1 the sequencer refused the lease or, with --rules-only, the rules, or has others; 2 invalid usage, no backup, a journal is in"
-                    + " the way, the floor is too low, the clock is wrong, or the disk is full; 3 sequencer unreachable; 4 the backup is"
-                    + " incomplete or damaged."
+            "Exit codes: 0 restored; 1 a server of the old cluster is running, or the sequencer refuses or has other"
+                    + " rules; 2 invalid usage, no backup or journal, a directory is in use or not empty, the floor is too"
+                    + " low, the clock is wrong, or the disk is full; 3 sequencer unreachable; 4 the source is damaged."
         })
 public final class RestoreCommand extends ClientCommand {
-    private static final String FLOOR_ADVICE = "; pass --floor with a token above all that were issued before";
+    private final boolean isOfServer;
 
-    @Parameters(paramLabel = "BACKUP", description = "One backup, or the TARGET of fencegate backup for the newest.")
-    private Path backup;
+    @Parameters(
+            paramLabel = "SOURCE",
+            description = "The TARGET of fencegate backup for the newest backup, or one backup. For a cluster or a"
+                    + " replicated gateway, also a surviving data directory, which may be --dir.")
+    private Path source;
+
+    @Mixin
+    private ClusterOptions cluster;
+
+    @Mixin
+    private OwnHost host;
+
+    @Option(
+            names = "--grant-delay",
+            paramLabel = "TIME",
+            description =
+                    "How long a new sequencer grants nothing. Default: a minute more than the longest possible TTL"
+                            + " of 24h. Pass the longest TTL that the lost one has granted, plus the time that a holder needs to"
+                            + " stop. fencegate sequencer grant-delay changes it later.")
+    private String grantDelay;
 
     @Option(
             names = "--floor",
             paramLabel = "TOKEN",
-            description = "Token floor, if no sequencer can be asked: a token above all that were issued before.")
-    private String floorText;
-
-    @Option(
-            names = "--lease",
-            paramLabel = "NAME",
-            defaultValue = "fencegate.restore",
-            description = "Resource whose lease is acquired for the new token, if the sequencer is of an earlier"
-                    + " release. Default: fencegate.restore.")
-    private String lease;
+            description = "A gateway's token floor, if no sequencer can be asked: a token above all that were issued.")
+    private String floor;
 
     @Option(
             names = "--rules-only",
-            description = "Restore only the sequencer's access rules and limits. The gateway may keep running.")
+            description = "Restore only the sequencer's access rules and limits, unless it has others. The gateway may"
+                    + " keep running.")
     private boolean isRulesOnly;
 
     @Option(
             names = "--drill",
-            description = "Restore a copy for a trial. It serves reads, refuses every token, and can never replace the"
-                    + " real gateway. Needs no sequencer.")
+            description = "Restore a copy for a trial with fencegate up. It serves reads, refuses every token, and can"
+                    + " never replace the real gateway. Needs no sequencer.")
     private boolean isDrill;
 
-    private Path journalOfBackup;
-    private long floor;
-
-    /** Those of a sequencer in other processes. */
-    private String endpoints = "";
-
     public RestoreCommand(final Terminal terminal) {
+        this(terminal, false);
+    }
+
+    private RestoreCommand(final Terminal terminal, final boolean isOfServer) {
         super(terminal, Target.SEQUENCER);
+        this.isOfServer = isOfServer;
+    }
+
+    /** Returns {@code server restore}, which also rebuilds a cluster whose settings lack {@code cluster.members}. */
+    public static CommandLine ofServer(final Terminal terminal) {
+        final CommandLine command = new CommandLine(new RestoreCommand(terminal, true));
+        command.getCommandSpec().usageMessage().hidden(true);
+        return command;
+    }
+
+    @Override
+    protected Map<String, String> flags() {
+        return cluster.flags();
     }
 
     @Override
     protected void prepare() {
-        requireName(lease);
-        if (isRulesOnly && floorText != null) {
-            throw new CommandException(ExitCode.USAGE, "--rules-only restores no journal, so it takes no --floor");
+        if (isRulesOnly && (floor != null || grantDelay != null)) {
+            throw usage("--rules-only restores no journal, so it takes neither --floor nor --grant-delay");
         }
-        if (isDrill && (isRulesOnly || floorText != null)) {
-            throw new CommandException(ExitCode.USAGE, "--drill takes neither --floor nor --rules-only");
-        }
-        if (isDrill) {
-            floor = TokenFloors.UNREACHABLE;
-        } else if (floorText != null) {
-            floor = floorText.contains("/") ? Formats.parseToken(floorText) : Formats.parseNumber("--floor", floorText);
+        if (isDrill && (isRulesOnly || floor != null || grantDelay != null)) {
+            throw usage("--drill takes neither --floor, --grant-delay nor --rules-only");
         }
     }
 
     @Override
     protected int run(final Configuration settings, final Path directory) {
-        final RulesRestore rules = new RulesRestore(
-                settings,
-                directory,
-                terminal(),
-                (config, action) -> withClient(config, client -> action.apply(client, principal())));
+        final SurvivingSequencer sequencer =
+                new SurvivingSequencer(settings, directory, hasSequencer(), terminal(), this::withClient);
+        final RulesRestore rules = new RulesRestore(sequencer, this::principal, terminal());
         if (isRulesOnly) {
-            return rules.runAlone(backup, json());
+            return rules.runAlone(source, json());
         }
-        return restoreJournal(settings, directory, rules);
-    }
-
-    private int restoreJournal(final Configuration settings, final Path directory, final RulesRestore rules) {
-        PartitionDirectories.requireOneGateway(directory);
-        GatewayDirectory.requireSingle(directory);
-        final JournalConfig journal = new JournalConfig(
-                DataDirectory.journalOf(settings, directory),
-                settings.get(Settings.JOURNAL_SEGMENT_LENGTH),
-                settings.get(Settings.JOURNAL_FREE_FLOOR),
-                JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
-        try {
-            final JournalRestore restore = JournalRestore.prepare(backup, journal);
-            requireSamePartition(restore.backup(), settings.get(Settings.GATEWAY_PARTITION));
-            if (settings.get(Settings.GATEWAY_PARTITION).equals(Partition.WHOLE)) {
-                requireSameIndex(restore.backup(), directory);
-            }
-            if (floorText == null && !isDrill) {
-                journalOfBackup = Backups.journalOf(restore.backup());
-                acquireFloor(settings, directory);
-            }
-            final boolean losesLeases = markIfSequencerIsLost(settings, directory);
-            final Optional<String> doubt = Completeness.doubtOf(Manifest.read(restore.backup()));
-            try (Progress progress = Progress.start(terminal(), "copying the backup")) {
-                restore.run(new Floor(floor), progress::update);
-            }
-            StoredJournal.in(journal.directory()).onRestored();
-            if (!isDrill && (floorText == null || floor < BackupHistory.GIVEN_FLOOR_RECORDED_MAX)) {
-                new BackupHistory(restore.backup(), terminal()::printNotice).record(floor);
-            }
-            printResult(
-                    restore,
-                    journal.directory(),
-                    isDrill ? RulesChange.Result.NONE : rules.runAfterJournal(restore.backup()),
-                    doubt.isEmpty());
-            doubt.map(RestoreNotices::ofDoubt).ifPresent(terminal()::printNotice);
-            if (losesLeases) {
-                terminal().printNotice(RestoreNotices.ofDelay(LeaseSettings.GRANT_DELAY_SAFE_MS));
-            }
-            return ExitCode.DONE.code();
-        } catch (final FloorMissingException tooLow) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "the token floor is too low, so nothing was restored: "
-                            + tooLow.getMessage().replaceFirst(".* reason: ", "")
-                            + "; leave out --floor to get one from the sequencer, or pass a higher one");
-        } catch (final UnusableDirectoryException | JournalForeignException | JournalInUseException unusable) {
-            throw new CommandException(ExitCode.USAGE, unusable.getMessage());
-        } catch (final IOException | UncheckedIOException failed) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "cannot restore: journal=" + journal.directory() + " reason=" + FailureText.reason(failed)
-                            + "; the backup is unchanged: fix the cause and run this command again");
-        } catch (final JournalCorruptException damaged) {
-            throw new CommandException(
-                    ExitCode.VIOLATION,
-                    damaged.reason() + ": file=" + damaged.file()
-                            + "; nothing was restored; name an earlier backup, or copy this one again");
+        final RestoreTarget target = targetOf(settings, directory, sequencer);
+        final Restore.Result result = new Restore(target, new TerminalListener(terminal()))
+                .run(source.toAbsolutePath().normalize());
+        switch (target) {
+            case RestoreTarget.Host _ -> printHost(result, target.grantDelayMs().orElseThrow());
+            case RestoreTarget.Gateway _ ->
+                printGateway(result, target.site(), isDrill ? RulesChange.Result.NONE : rules.runAfter(result));
         }
+        result.doubt()
+                .ifPresent(
+                        doubt -> terminal().printNotice("warning: the source may lack acknowledged writes: " + doubt));
+        target.grantDelayMs().ifPresent(this::explainDelay);
+        if (target.site().isMember()) {
+            terminal()
+                    .printNotice("the cluster forms once all its servers run; this is member "
+                            + target.site().member() + ", and the others must start with empty directories");
+        }
+        return ExitCode.DONE.code();
     }
 
     @Override
     protected int execute(final FencegateClient client) {
-        floor = NewFloor.ofBackup(
-                        client, endpoints, keyFile(), lease, journalOfBackup, new TerminalListener(terminal()))
-                .token();
-        return ExitCode.DONE.code();
+        throw new IllegalStateException("run() connects for each step that needs the sequencer");
     }
 
-    /** A backup from before a split, with fewer partitions, is accepted, because it can be split again. */
-    private static void requireSamePartition(final Path chosen, final Partition configured) throws IOException {
-        final Path file = Backups.journalOf(chosen).resolve(PartitionFile.NAME);
-        if (configured.equals(Partition.WHOLE) || Files.notExists(file)) {
-            return;
+    private RestoreTarget targetOf(
+            final Configuration settings, final Path directory, final SurvivingSequencer sequencer) {
+        if (isDrill) {
+            return new RestoreTarget.Gateway(
+                    new Site(settings, directory, OptionalInt.empty()),
+                    new Floor(TokenFloors.UNREACHABLE),
+                    NewFloor::fromClock,
+                    OptionalLong.empty());
         }
-        final String stored =
-                Files.readString(file, StandardCharsets.ISO_8859_1).strip();
-        if (stored.endsWith("/" + configured.count()) && !stored.equals(configured.toString())) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "the backup belongs to another partition, so nothing was restored: backup=" + chosen + " partition="
-                            + stored + " gateway.partition=" + configured + "; name this partition's backup");
+        final OptionalLong delayMs = grantDelay == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(Durations.read("--grant-delay", grantDelay, 0).toMillis());
+        if (isOfServer || !settings.get(Settings.CLUSTER_MEMBERS).isEmpty()) {
+            return new RestoreTarget.Host(hostOf(settings, directory), delayMs);
+        }
+        if (delayMs.isPresent() && !sequencer.isLost()) {
+            throw usage("--grant-delay is for a new sequencer, but this restores only a gateway; give a rebuilt"
+                    + " sequencer the setting sequencer.grant.delay");
+        }
+        return new RestoreTarget.Gateway(
+                new Site(settings, directory, host.member(settings, terminal())),
+                floor == null
+                        ? Floor.NOT_GIVEN
+                        : new Floor(
+                                floor.contains("/")
+                                        ? Formats.parseToken(floor)
+                                        : Formats.parseNumber("--floor", floor)),
+                journals -> sequencer.floorOf(journals, keyFile()),
+                sequencer.isLost()
+                        ? OptionalLong.of(delayMs.orElse(LeaseSettings.GRANT_DELAY_SAFE_MS))
+                        : OptionalLong.empty());
+    }
+
+    private Site hostOf(final Configuration settings, final Path directory) {
+        if (floor != null) {
+            throw usage("a restored cluster takes its token floor from the clock; leave out --floor");
+        }
+        if (Settings.heldFeatureLevel(settings).isPresent()) {
+            throw usage(
+                    "remove sequencer.feature.level on all hosts: a restored cluster cannot go back to an earlier release");
+        }
+        final int node = host.index(settings, terminal());
+        SealKeyFile.configured(settings)
+                .orElseThrow(
+                        () -> usage("pass --secret with the cluster's secret file. If that is lost too, create a new"
+                                + " one with: fencegate server secret FILE"))
+                .all();
+        return new Site(settings, directory, OptionalInt.of(node));
+    }
+
+    private void printHost(final Restore.Result result, final long delayMs) {
+        final String rules = result.rules().isEmpty() ? "missing" : "restored";
+        printResult(
+                result,
+                "source",
+                Json.object()
+                        .put("state", "RESTORED")
+                        .put("grantDelayMs", delayMs)
+                        .put("rules", rules),
+                " grantDelayMs=" + delayMs + " rules=" + rules);
+        if (result.rules().isEmpty()) {
+            terminal()
+                    .printNotice("warning: the source lacks the sequencer's access rules and limits, so only the"
+                            + " operator has rights. Once the cluster runs, add them by hand, or from a backup with: fencegate"
+                            + " restore BACKUP --rules-only");
         }
     }
 
-    /** The directories of {@code up} have their partition in their name, and not in the settings. */
-    private static void requireSameIndex(final Path chosen, final Path directory) {
-        final Partition stored = StoredJournal.in(Backups.journalOf(chosen)).partition();
-        final OptionalInt index = PartitionDirectories.indexOf(directory);
-        if (index.isPresent() && index.getAsInt() % stored.count() != stored.index()) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "the backup belongs to another partition, so nothing was restored: backup=" + chosen + " partition="
-                            + stored + " dir=" + directory
-                            + "; name this partition's backup, or set gateway.partition");
-        }
-    }
-
-    private void acquireFloor(final Configuration settings, final Path own) {
-        final Path directory = PartitionDirectories.outerOf(own);
-        if (hasSequencer() && !StoppedSequencer.isIn(settings, directory)) {
-            endpoints = settings.get(Settings.CLIENT_SEQUENCER_ENDPOINTS);
-            super.run(settings, directory);
-            return;
-        }
-        final boolean isExternal = settings.get(Settings.TOKENS_ISSUER).isExternal();
-        final Path lost = outerOfLost(own);
-        if (!isExternal && StoppedSequencer.isLost(settings, lost)) {
-            floor = NewFloor.withoutSequencer(journalOfBackup, new TerminalListener(terminal()))
-                    .token();
-            return;
-        }
-        if (isExternal || !StoppedSequencer.isIn(settings, directory)) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "there is no sequencer to get a token floor from; name one with --sequencer"
-                            + FLOOR_ADVICE.replace(";", ", or")
-                            + (isExternal
-                                    ? ""
-                                    : ". If the whole directory of fencegate up was lost, put its key back as "
-                                            + DataDirectory.sealKey(lost) + ", and run this again"));
-        }
-        try (Components components = new Components(() -> false, new TerminalListener(terminal()))) {
-            super.run(StoppedSequencer.launch(settings, directory, components), directory);
-        }
-    }
-
-    /** Comes before the copy, so that no crash leaves a journal without the mark. */
-    private boolean markIfSequencerIsLost(final Configuration settings, final Path own) throws IOException {
-        final Path outer = outerOfLost(own);
-        if (isDrill
-                || hasSequencer()
-                || settings.get(Settings.TOKENS_ISSUER).isExternal()
-                || StoppedSequencer.isIn(settings, outer)) {
-            return false;
-        }
-        new JournalDirectory(outer).make();
-        RestoredUp.mark(outer);
-        return true;
-    }
-
-    /** Returns the directory of {@code up}. One that was lost has no record of its partitions. */
-    private static Path outerOfLost(final Path own) {
-        return PartitionDirectories.indexOf(own).isPresent() ? own.getParent() : own;
+    private void printGateway(final Restore.Result result, final Site site, final RulesChange.Result rules) {
+        printResult(
+                result,
+                "backup",
+                RulesRestore.withOutcomes(
+                        Json.object().put("journal", site.journal().toString()), rules),
+                " journal=" + site.journal() + rules.text());
     }
 
     private void printResult(
-            final JournalRestore restore,
-            final Path journal,
-            final RulesChange.Result rules,
-            final boolean isComplete) {
+            final Restore.Result result, final String sourceName, final ObjectNode moreJson, final String moreText) {
+        final ObjectNode json = Json.object()
+                .put(sourceName, result.source().toString())
+                .put("position", result.position())
+                .setAll(Json.exact("floor", result.floor()))
+                .setAll(moreJson)
+                .put("complete", result.doubt().isEmpty());
+        final String text = "RESTORED " + sourceName + "=" + result.source() + " position=" + result.position()
+                + " floor=" + result.floor() + moreText + (result.doubt().isEmpty() ? "" : " complete=false");
+        terminal().print(json() ? Json.text(json) : NameText.printable(text));
+    }
+
+    private void explainDelay(final long delayMs) {
+        final String delay =
+                Duration.ofMillis(delayMs).toString().substring("PT".length()).toLowerCase(Locale.ROOT);
         terminal()
-                .print(
-                        json()
-                                ? Json.text(RulesRestore.withOutcomes(
-                                        Json.object()
-                                                .put("backup", restore.backup().toString())
-                                                .put("position", restore.position())
-                                                .setAll(Json.exact("floor", floor))
-                                                .put("journal", journal.toString())
-                                                .put("complete", isComplete),
-                                        rules))
-                                : "RESTORED backup=" + restore.backup() + " position=" + restore.position() + " floor="
-                                        + floor + " journal=" + journal + rules.text()
-                                        + (isComplete ? "" : " complete=false"));
+                .printNotice(
+                        delayMs == 0
+                                ? "the new sequencer grants at once, so all earlier holders must have stopped"
+                                : "the new sequencer grants nothing for its first " + delay
+                                        + ", because earlier holders may still work."
+                                        + " If you know that their leases end sooner, run this once it is up: fencegate sequencer"
+                                        + " grant-delay TIME");
+    }
+
+    private static CommandException usage(final String message) {
+        return new CommandException(ExitCode.USAGE, message);
     }
 }

@@ -2,21 +2,17 @@ package io.fencegate.app.backup;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.lifecycle.TerminalListener;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.directory.PartitionDirectories;
-import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureText;
+import io.fencegate.assembly.restore.Restore;
 import io.fencegate.assembly.restore.RulesChange;
 import io.fencegate.assembly.restore.RulesChange.Outcome;
 import io.fencegate.assembly.restore.RulesChange.Result;
 import io.fencegate.assembly.restore.SequencerRules;
-import io.fencegate.assembly.role.StoppedSequencer;
-import io.fencegate.client.FencegateClient;
 import io.fencegate.journal.backup.Backups;
 import io.fencegate.journal.backup.Manifest;
 import io.fencegate.journal.recovery.JournalCorruptException;
@@ -26,7 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -37,23 +33,15 @@ import tools.jackson.databind.node.ObjectNode;
 final class RulesRestore {
     private static final String SHORT_TIMEOUT = "5s";
 
-    private final Configuration settings;
-    private final Path directory;
+    private final SurvivingSequencer sequencer;
+    private final Supplier<String> principal;
     private final Terminal terminal;
-    private final Connector connector;
 
-    /** Runs an action with a client of the sequencer and the name of its login, or throws {@link CommandException}. */
-    @FunctionalInterface
-    interface Connector {
-        Result run(Configuration settings, BiFunction<FencegateClient, String, Result> action);
-    }
-
-    RulesRestore(
-            final Configuration settings, final Path directory, final Terminal terminal, final Connector connector) {
-        this.settings = settings;
-        this.directory = PartitionDirectories.outerOf(directory);
+    /** {@code principal} returns the name of the command's login. */
+    RulesRestore(final SurvivingSequencer sequencer, final Supplier<String> principal, final Terminal terminal) {
+        this.sequencer = sequencer;
+        this.principal = principal;
         this.terminal = terminal;
-        this.connector = connector;
     }
 
     /** Shortens the default timeout, for a command that succeeds without the sequencer too. */
@@ -77,16 +65,14 @@ final class RulesRestore {
     }
 
     /** Restores the rules of a backup whose journal has been restored. A failure is only a warning. */
-    Result runAfterJournal(final Path backup) {
+    Result runAfter(final Restore.Result journal) {
         try {
-            final Optional<SequencerRules> saved = read(backup).filter(rules -> !rules.isEmpty());
-            if (saved.isEmpty()) {
-                return Result.NONE;
-            }
-            return restore(saved.get(), withShortTimeout(settings), StoppedSequencer.isIn(settings, directory), false);
+            final SequencerRules saved = SequencerRules.parse(journal.rules());
+            return restore(saved, withShortTimeout(sequencer.settings()), sequencer.isInDirectory(), false);
         } catch (final RuntimeException failed) {
-            terminal.printNotice("warning: the sequencer's access rules and limits were not restored: "
-                    + reasonOf(failed) + "; if it was rebuilt, run: fencegate restore " + backup + " --rules-only");
+            terminal.printNotice(
+                    "warning: the sequencer's access rules and limits were not restored: " + reasonOf(failed)
+                            + "; if it was rebuilt, run: fencegate restore " + journal.source() + " --rules-only");
             return new Result(Outcome.FAILED, Outcome.FAILED);
         }
     }
@@ -104,8 +90,8 @@ final class RulesRestore {
                         ExitCode.USAGE,
                         "the backup lacks the sequencer's access rules and limits: backup=" + backup
                                 + "; name another backup, or set them with fencegate sequencer access and limits"));
-        final boolean isStopped = !hasEndpoints() && StoppedSequencer.isIn(settings, directory);
-        final Result result = saved.isEmpty() ? Result.NONE : restore(saved, settings, isStopped, true);
+        final boolean isStopped = !sequencer.isNamed() && sequencer.isInDirectory();
+        final Result result = restore(saved, sequencer.settings(), isStopped, true);
         final ObjectNode json = Json.object()
                 .put("backup", backup.toString())
                 .put("savedAt", saved.savedAt().toString());
@@ -124,22 +110,15 @@ final class RulesRestore {
         return ExitCode.REFUSED.code();
     }
 
-    private boolean hasEndpoints() {
-        return !settings.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty();
-    }
-
     private Result restore(
             final SequencerRules saved, final Configuration client, final boolean isStopped, final boolean mayResume) {
-        if (!isStopped && !hasEndpoints()) {
-            throw new CommandException(
-                    ExitCode.NOT_REACHABLE, "no sequencer is known; start it, or name it with --config or --sequencer");
-        }
-        try (Components components = new Components(() -> false, new TerminalListener(terminal))) {
-            return connector.run(
-                    isStopped ? StoppedSequencer.launch(settings, directory, components) : client,
-                    (sequencer, principal) ->
-                            new RulesChange(sequencer, principal, terminal::printNotice).apply(saved, mayResume));
-        }
+        return saved.isEmpty()
+                ? Result.NONE
+                : sequencer.call(
+                        client,
+                        isStopped,
+                        connected -> new RulesChange(connected, principal.get(), terminal::printNotice)
+                                .apply(saved, mayResume));
     }
 
     private static Path choose(final Path source) {

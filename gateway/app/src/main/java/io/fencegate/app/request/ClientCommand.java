@@ -37,6 +37,7 @@ import io.fencegate.core.login.LoginRefusal;
 import java.nio.file.AccessMode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -86,7 +87,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         defaultDirectory().ifPresent(options::defaultDirectory);
-        configuration = options.read(terminal);
+        configuration = options.read(terminal, flags());
         if (target != Target.GATEWAY
                 && !options.hasRemoteUrl()
                 && !StoppedSequencer.hasAllMembers(configuration, options.directory(terminal))) {
@@ -151,6 +152,11 @@ public abstract class ClientCommand implements Callable<Integer> {
         } finally {
             progress.close();
         }
+    }
+
+    /** Returns the command's own options that stand for settings, by the setting's name. */
+    protected Map<String, String> flags() {
+        return Map.of();
     }
 
     /** Returns the absolute data directory that the command's own arguments imply, as the default of {@code --dir}. */

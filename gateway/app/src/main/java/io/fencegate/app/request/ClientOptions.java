@@ -96,8 +96,13 @@ public final class ClientOptions {
 
     /** Reads and validates the configuration. */
     public Configuration read(final Terminal terminal) {
+        return read(terminal, Map.of());
+    }
+
+    /** Reads and validates the configuration, with a command's own flags by setting name. */
+    Configuration read(final Terminal terminal, final Map<String, String> own) {
         url = parseUrl(terminal);
-        final Configuration settings = readSources(terminal);
+        final Configuration settings = readSources(terminal, own);
         return url.hasGatewayParameter() ? withSignatureDefault(settings) : settings;
     }
 
@@ -121,9 +126,9 @@ public final class ClientOptions {
                 : settings;
     }
 
-    private Configuration readSources(final Terminal terminal) {
+    private Configuration readSources(final Terminal terminal, final Map<String, String> own) {
         final List<Source> defaults = new ArrayList<>();
-        final Map<String, String> flags = new LinkedHashMap<>();
+        final Map<String, String> flags = new LinkedHashMap<>(own);
         if (urlText == null) {
             defaults.add(new Source(ConnectionString.VARIABLE, urlSettings()));
         } else {

@@ -6,7 +6,7 @@ import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** The two options that describe a cluster of {@code fencegate server}. */
-final class ClusterOptions {
+public final class ClusterOptions {
     @Option(
             names = "--members",
             paramLabel = "HOSTS",
@@ -21,7 +21,7 @@ final class ClusterOptions {
     private String secret;
 
     /** Returns the options that were given, by setting name. The map may be changed. */
-    Map<String, String> flags() {
+    public Map<String, String> flags() {
         final Map<String, String> flags = new HashMap<>();
         if (members != null) {
             flags.put(Settings.CLUSTER_MEMBERS.name(), members);

@@ -5,17 +5,19 @@ import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.role.OwnAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Option;
 
 /** The option {@code --node} of {@code fencegate server}, which finds this host among the members by default. */
-final class OwnHost {
+public final class OwnHost {
     @Option(
             names = "--node",
             paramLabel = "I",
@@ -29,7 +31,7 @@ final class OwnHost {
      *
      * @throws ConfigurationException if the settings describe no cluster, or one that others could not reach here
      */
-    int index(final Configuration configuration, final Terminal terminal) {
+    public int index(final Configuration configuration, final Terminal terminal) {
         final List<String> members = configuration.get(Settings.SEQUENCER_MEMBERS);
         if (members.isEmpty() || configuration.get(Settings.GATEWAY_MEMBERS).size() != members.size()) {
             throw new ConfigurationException(
@@ -50,6 +52,20 @@ final class OwnHost {
                     + " cannot reach it: member=" + members.get(index) + "; correct /etc/hosts, or list addresses");
         }
         return index;
+    }
+
+    /** Returns the member that a command for a gateway is about, which is 0 by default, or empty for a single gateway. */
+    public OptionalInt member(final Configuration configuration, final Terminal terminal) {
+        if (node == null) {
+            return Settings.isReplicated(configuration) ? OptionalInt.of(0) : OptionalInt.empty();
+        }
+        final int listed = configuration.get(Settings.GATEWAY_MEMBERS).size();
+        final int count = listed > 0 ? listed : GatewayDirectory.MEMBERS_MAX;
+        final int index = node.index(configuration, Settings.GATEWAY_MEMBERS, terminal);
+        if (index < 0 || index >= count) {
+            throw new ConfigurationException("no such member: --node " + index + "; expected 0 to " + (count - 1));
+        }
+        return OptionalInt.of(index);
     }
 
     private static NodeChoice find(final List<String> members) {

@@ -27,7 +27,7 @@ import java.nio.file.StandardOpenOption;
  * <pre>
  *   DIR/up.lock                locked while `up` runs
  *   DIR/server.lock            locked while `server` runs
- *   DIR/create.requested       from `server create` or `sequencer create` until the cluster has formed
+ *   DIR/create.requested       from `server create` until the cluster has formed
  *   DIR/driver.lock            locked while the media driver runs
  *   DIR/proxy0.lock            locked while a proxy runs
  *   DIR/endpoints.properties   the client settings; only while `up` runs
@@ -42,6 +42,12 @@ import java.nio.file.StandardOpenOption;
  * <p>Not thread-safe.
  */
 public final class DataDirectory implements AutoCloseable {
+    /** Holds a restore's new data while that is copied. */
+    public static final String RESTORE_NEW = "restore.new";
+
+    /** Holds it once it is complete, until it has replaced the old data. */
+    public static final String RESTORE_READY = "restore.ready";
+
     private static final String ENDPOINTS_NAME = "endpoints.properties";
     private static final String JOURNAL_MARK = "journal.begun";
 
@@ -158,6 +164,19 @@ public final class DataDirectory implements AutoCloseable {
     /** Returns {@code journal.directory}, or else the data directory's journal. It may not exist. */
     public static Path journalOf(final Configuration configuration, final Path directory) {
         return configuration.get(Settings.JOURNAL_DIRECTORY).orElseGet(() -> journal(directory));
+    }
+
+    /** Returns whether a restore is running or was interrupted, so that no server may start. */
+    public static boolean hasUnfinishedRestore(final Path directory) {
+        return Files.exists(directory.resolve(RESTORE_NEW)) || Files.exists(directory.resolve(RESTORE_READY));
+    }
+
+    /** Throws INVALID if {@link #hasUnfinishedRestore}. */
+    public static void requireNoRestore(final Path directory) {
+        if (hasUnfinishedRestore(directory)) {
+            throw new AssemblyException(
+                    FailureKind.INVALID, "a restore is unfinished: dir=" + directory + "; run the same restore again");
+        }
     }
 
     /** Returns whether {@link #markJournal} was ever called for this data directory. */

@@ -62,8 +62,7 @@ public final class GatewayDirectory {
                     FailureKind.INVALID,
                     "this directory holds a replicated gateway: dir=" + directory + "; start it with fencegate up"
                             + " --gateways " + (count > 0 ? count : "3 or fencegate gateway --node")
-                            + ", or choose another --dir for a single gateway. To restore its members, restore into a new"
-                            + " --dir and then run fencegate journal import");
+                            + ", or choose another --dir for a single gateway. To restore its members, pass --node 0 to fencegate restore");
         }
     }
 
@@ -103,9 +102,10 @@ public final class GatewayDirectory {
         }
     }
 
-    /** Throws INVALID if the directory holds a backup, an unfinished import or a single gateway. */
+    /** Throws INVALID if the directory holds a backup, an unfinished import or restore, or a single gateway. */
     public static void requireMember(final Configuration configuration, final Path directory, final int id) {
         DataDirectory.requireNoBackup(member(directory, id));
+        DataDirectory.requireNoRestore(directory);
         if (JournalImport.isUnfinished(MemberConfig.journalOf(member(directory, id)))) {
             throw new AssemblyException(
                     FailureKind.INVALID,

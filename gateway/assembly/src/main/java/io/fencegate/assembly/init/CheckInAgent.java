@@ -19,7 +19,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -173,13 +172,7 @@ final class CheckInAgent {
     /** Returns the pause before the next round. */
     private long tryRound(final boolean isLast) {
         try {
-            for (final Reporter reporter : List.copyOf(reporters)) {
-                if (!report(reporter, isLast)) {
-                    isReachable = true;
-                    return onFailure("the sequencer has check-ins from feature level 6, once all its nodes have run"
-                            + " this release together");
-                }
-            }
+            List.copyOf(reporters).forEach(reporter -> report(reporter, isLast));
             return TICK_MS;
         } catch (final AssemblyException failed) {
             isReachable = false;
@@ -193,8 +186,7 @@ final class CheckInAgent {
         }
     }
 
-    /** Returns false if the sequencer has no check-ins. */
-    private boolean report(final Reporter reporter, final boolean isLast) {
+    private void report(final Reporter reporter, final boolean isLast) {
         final CheckInSession session = reporter.session();
         for (int i = 0; i < REQUESTS_IN_A_ROW_MAX && session.phase() != Phase.REFUSED; i++) {
             final long position = reporter.position().getAsLong();
@@ -203,15 +195,11 @@ final class CheckInAgent {
             if (!isDue) {
                 break;
             }
-            final Optional<Standing> standing = registry.checkIn(session.request(position, isLast), CALL_WAIT);
-            if (standing.isEmpty()) {
-                return false;
+            final Standing standing = registry.checkIn(session.request(position, isLast), CALL_WAIT);
+            if (session.phase() != Phase.REPORTING && leavesOut(reporter, standing.known())) {
+                return;
             }
-            if (session.phase() != Phase.REPORTING
-                    && leavesOut(reporter, standing.get().known())) {
-                return true;
-            }
-            session.onResponse(standing.get(), RegistryCheck.nowMs());
+            session.onResponse(standing, RegistryCheck.nowMs());
             if (session.phase() == Phase.REPORTING) {
                 onSuccess();
             }
@@ -219,7 +207,6 @@ final class CheckInAgent {
         if (session.phase() == Phase.REFUSED && !isStopping) {
             reportRefusal(reporter);
         }
-        return true;
     }
 
     /** The directory remembers it, so that this gateway does not take the other one's place after a rebuild. */

@@ -1,12 +1,12 @@
 package io.fencegate.assembly.init;
 
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.registry.NewFloor;
 import io.fencegate.assembly.registry.Registry;
 import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.codecs.internal.FileTree;
+import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.RegistryAction;
@@ -93,7 +93,7 @@ final class Registration {
                 site.entryOf(new JournalIdentity(journalId, Math.max(0, floor.token()))));
         if (change.action() == RegistryAction.CREATE) {
             // The level that has check-ins also finds out whether gateways have served without an entry.
-            NewFloor.look(registry, change.journal(), wait);
+            registry.checkIn(CheckIn.look(change.journal()), wait);
         }
         final RegistryPage response =
                 wait == null ? check.tryChange(change).orElse(null) : registry.change(change, wait);

@@ -1,7 +1,6 @@
 package io.fencegate.assembly.init;
 
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.registry.NewFloor;
 import io.fencegate.assembly.registry.Registry;
 import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.registry.StoredJournal;
@@ -75,7 +74,7 @@ final class RegistryCheck {
         return hasFailed;
     }
 
-    /** Returns what the registry knows of the site's partition, if it responds and has check-ins. */
+    /** Returns what the registry knows of the site's partition, if it responds. */
     Optional<Standing> look() {
         return send(CheckIn.look(site.entryOf(new JournalIdentity(0, 0))));
     }
@@ -102,9 +101,7 @@ final class RegistryCheck {
     Finding compare(final Server server, final Intent intent, final boolean isStarting) {
         // A server may be running on the directory. Read after the response, its stamp is not older than the
         // registry's.
-        Optional<Standing> standing = site.checkIns().read().confirmed().isNone()
-                ? send(CheckIn.look(server.journal()))
-                : attempt(() -> NewFloor.look(registry, server.journal(), wait));
+        Optional<Standing> standing = send(CheckIn.look(server.journal()));
         if (standing.isPresent() && isLeftOut(server.journal(), standing.get().known(), intent)) {
             if (isStarting) {
                 requireSameBinding(server, standing.get().known());
@@ -194,7 +191,7 @@ final class RegistryCheck {
         }
     }
 
-    /** Stores a refusal by a registry that has no check-ins. */
+    /** Stores the refusal of a registration. */
     void rememberTaken(final JournalEntry own, final JournalEntry known) {
         if (isLeftOut(own, known, Intent.NONE)) {
             return;
@@ -239,19 +236,19 @@ final class RegistryCheck {
 
     /** Sends a change that is not essential. */
     Optional<RegistryPage> tryChange(final JournalChange change) {
-        return attempt(() -> Optional.of(registry.change(change, wait)));
+        return attempt(() -> registry.change(change, wait));
     }
 
     private Optional<Standing> send(final CheckIn request) {
         return attempt(() -> registry.checkIn(request, wait));
     }
 
-    private <T> Optional<T> attempt(final Supplier<Optional<T>> call) {
+    private <T> Optional<T> attempt(final Supplier<T> call) {
         if (hasFailed || !site.hasSequencer()) {
             return Optional.empty();
         }
         try {
-            return call.get();
+            return Optional.of(call.get());
         } catch (final RuntimeException failed) {
             // Also if the client's media driver cannot start.
             hasFailed = true;

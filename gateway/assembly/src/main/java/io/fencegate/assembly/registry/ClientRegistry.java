@@ -5,7 +5,6 @@ import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.LeaseRefusedException;
-import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
@@ -25,25 +24,18 @@ import java.util.Optional;
  * <p>Not thread-safe.
  */
 final class ClientRegistry implements Registry {
-    private static final Duration TTL = Duration.ofSeconds(1);
-    private static final Duration LEASE_WAIT = Duration.ofSeconds(5);
+    private static final int LEVEL_TRIES_MAX = 8;
+    private static final long LEVEL_PAUSE_MS = 250;
 
     private final FencegateClient client;
     private final String endpoints;
     private final Optional<SealKeyFile> keys;
-    private final String lease;
     private Sealer sealer = Sealer.none();
 
-    /** {@code lease} is the name that {@link #acquireToken} acquires. */
-    ClientRegistry(
-            final FencegateClient client,
-            final String endpoints,
-            final Optional<SealKeyFile> keys,
-            final String lease) {
+    ClientRegistry(final FencegateClient client, final String endpoints, final Optional<SealKeyFile> keys) {
         this.client = client;
         this.endpoints = endpoints;
         this.keys = keys;
-        this.lease = lease;
     }
 
     @Override
@@ -51,28 +43,27 @@ final class ClientRegistry implements Registry {
         return client.journals().change(change);
     }
 
+    /** The log of an earlier release gets check-ins with its feature level, which the first command raises. */
     @Override
-    public Optional<Standing> checkIn(final CheckIn request, final Duration wait) {
-        try {
-            return Optional.of(request.needsAuthentication() ? sendSigned(request) : send(request));
-        } catch (final LeaseRefusedException refused) {
-            if (refused.verdict() == LeaseVerdict.MALFORMED) {
-                return Optional.empty();
+    public Standing checkIn(final CheckIn request, final Duration wait) {
+        for (int tries = 1; ; tries++) {
+            try {
+                return request.needsAuthentication() ? sendSigned(request) : send(request);
+            } catch (final LeaseRefusedException refused) {
+                if (refused.verdict() != LeaseVerdict.MALFORMED) {
+                    throw new AssemblyException(
+                            FailureKind.REFUSED,
+                            refused.verdict() + ": the sequencer does not accept this server's reports; "
+                                    + (refused.verdict() == LeaseVerdict.BAD_SEAL
+                                            ? "set seal.key.file to the sequencer's key"
+                                            : "set a seal key, or set client.credentials.file to a login with the right operate"));
+                }
+                if (tries == LEVEL_TRIES_MAX) {
+                    throw refused;
+                }
             }
-            throw new AssemblyException(
-                    FailureKind.REFUSED,
-                    refused.verdict() + ": the sequencer does not accept this server's reports; "
-                            + (refused.verdict() == LeaseVerdict.BAD_SEAL
-                                    ? "set seal.key.file to the sequencer's key"
-                                    : "set a seal key, or set client.credentials.file to a login with the right operate"));
+            NewFloor.pause(LEVEL_PAUSE_MS);
         }
-    }
-
-    @Override
-    public long acquireToken(final Duration wait) {
-        final Grant grant = client.acquire(lease, TTL, LEASE_WAIT).grant();
-        client.offerRelease(grant);
-        return grant.token();
     }
 
     @Override

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 
 /**
  * Gets a token floor for a journal that may lack fences: a token above all that were issued. If the sequencer has lost
@@ -44,65 +45,63 @@ public final class NewFloor {
             "; set client.sequencer.endpoints to get a token floor from the sequencer,"
                     + " or pass --floor: 0 if no fence can be missing, or else a token above all that were issued";
 
-    private static final String ESTIMATE =
+    /** The notice for a floor that the clock gives. */
+    public static final String ESTIMATE =
             "no sequencer has a record of this journal's newest tokens, so its floor is an estimate from this host's clock";
 
     private static final Duration WAIT = Duration.ofSeconds(10);
-    private static final int LEVEL_TRIES_MAX = 8;
-    private static final long LEVEL_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Within this time, a gateway that reaches the sequencer finds out that it was replaced. */
     private static final long NOTICE_MS = CheckInSession.IDLE_INTERVAL_MS + CheckInSession.REPORT_INTERVAL_MS;
 
-    private NewFloor() {}
+    private final List<StoredJournal> survivors;
+    private final FloorEvidence evidence;
+    private final Consumer<String> notices;
 
     /**
-     * Gets a floor for a backup's journal through a connected client.
+     * Reads what is left of a partition.
+     *
+     * @param survivors its journals on this host, which may be missing; one that is restored comes first
+     * @param tokenLater the highest token that is known from elsewhere, or 0
+     * @param backupMs when the first journal was backed up, or 0 if it is no backup
+     */
+    public NewFloor(
+            final List<StoredJournal> survivors,
+            final long tokenLater,
+            final long backupMs,
+            final Consumer<String> notices) {
+        this.survivors = survivors;
+        this.notices = notices;
+        // The last record only stands in for a backup's time: a deployment whose locks guard other stores writes none.
+        final long writtenMs = backupMs != 0 ? backupMs : highest(StoredJournal::lastRecordMs);
+        evidence = new FloorEvidence(
+                highest(StoredJournal::tokenIssued),
+                highest(StoredJournal::storedFloor),
+                tokenLater,
+                writtenMs,
+                System.currentTimeMillis(),
+                TokenClock.covers(backupMs)
+                        ? Math.max(
+                                survivors.getFirst().tokenIssued(),
+                                survivors.getFirst().storedFloor())
+                        : 0);
+    }
+
+    /** Returns an estimate, for a journal whose sequencer was lost with it. */
+    public Floor fromClock() {
+        requireRightClock();
+        return new Floor(requireReachable(BoundFloor.above(evidence.estimate(), new SecureRandom().nextLong())));
+    }
+
+    /**
+     * Gets a floor through a connected client.
      *
      * @param endpoints the sequencer's nodes; empty if the client knows only proxies
-     * @param lease the name to acquire if the sequencer has no check-ins
      */
-    public static Floor ofBackup(
-            final FencegateClient client,
-            final String endpoints,
-            final SealKeyFile keys,
-            final String lease,
-            final Path journal,
-            final AssemblyListener listener) {
+    public Floor from(final FencegateClient client, final String endpoints, final SealKeyFile keys) {
         final Registry registry =
-                new ClientRegistry(client, endpoints, Optional.of(keys).filter(SealKeyFile::exists), lease);
-        final StoredJournal stored = StoredJournal.in(journal);
-        return fetch(
-                registry,
-                WAIT,
-                stored.partition(),
-                List.of(stored),
-                evidenceOfBackup(stored, journal, listener),
-                listener::onNotice);
-    }
-
-    /** Returns a floor for a backup's journal whose sequencer was lost with it. */
-    public static Floor withoutSequencer(final Path journal, final AssemblyListener listener) {
-        final StoredJournal stored = StoredJournal.in(journal);
-        final FloorEvidence evidence = evidenceOfBackup(stored, journal, listener);
-        listener.onNotice(ESTIMATE);
-        return boundAbove(evidence);
-    }
-
-    /**
-     * Returns a floor for a cluster that was lost with its sequencer.
-     *
-     * @param survivors the journal that is restored, and any other that is left
-     * @param history of the backup or the data directory that has this journal
-     */
-    public static Floor ofLostCluster(
-            final List<StoredJournal> survivors, final BackupHistory history, final boolean isBackup) {
-        return boundAbove(evidenceOf(survivors, history.tokenLater(), isBackup ? history.timeMs() : 0));
-    }
-
-    private static Floor boundAbove(final FloorEvidence evidence) {
-        requireRightClock(evidence);
-        return new Floor(requireReachable(BoundFloor.above(evidence.estimate(), new SecureRandom().nextLong())));
+                new ClientRegistry(client, endpoints, Optional.of(keys).filter(SealKeyFile::exists));
+        return from(registry, WAIT, survivors.getFirst().partition());
     }
 
     /**
@@ -145,38 +144,22 @@ public final class NewFloor {
             final Partition partition,
             final List<StoredJournal> survivors,
             final Consumer<String> notices) {
-        return fetch(registry, wait, partition, survivors, evidenceOf(survivors, 0, 0), notices);
+        return new NewFloor(survivors, 0, 0, notices).from(registry, wait, partition);
     }
 
-    private static Floor fetch(
-            final Registry registry,
-            final Duration wait,
-            final Partition partition,
-            final List<StoredJournal> survivors,
-            final FloorEvidence evidence,
-            final Consumer<String> notices) {
+    private Floor from(final Registry registry, final Duration wait, final Partition partition) {
         final JournalEntry entry = new JournalEntry(partition, 0, 0, 0, "");
-        final Optional<Standing> standing = look(registry, entry, wait);
-        if (standing.isEmpty()) {
-            final long token = registry.acquireToken(wait);
-            if (token > evidence.tokenReached()) {
-                return above(token, evidence.floorStored());
-            }
-            requireRightClock(evidence);
-            notices.accept(ESTIMATE);
-            return above(token, evidence.estimate());
-        }
-        if (standing.get().known() != null
-                && !standing.get().progress().hasReports()
+        final Standing standing = registry.checkIn(CheckIn.look(entry), wait);
+        if (standing.known() != null
+                && !standing.progress().hasReports()
                 && survivors.stream().anyMatch(StoredJournal::needsHigherFloor)) {
             // A replacement is unfinished, and the gateway that it has replaced may still be raising fences.
             pause(NOTICE_MS);
         }
-        final FloorPlan plan =
-                FloorPlan.of(standing.get(), evidence, registry.isSealed(wait), new SecureRandom().nextLong());
+        final FloorPlan plan = FloorPlan.of(standing, evidence, registry.isSealed(wait), new SecureRandom().nextLong());
         requireReachable(plan.bound());
         if (plan.usesClock()) {
-            requireRightClock(evidence);
+            requireRightClock();
             registry.requireBoundSeals();
         }
         if (plan.isEstimate()) {
@@ -186,35 +169,11 @@ public final class NewFloor {
         return plan.bound() == 0 ? above(issued, plan.below()) : new Floor(plan.bound());
     }
 
-    private static FloorEvidence evidenceOfBackup(
-            final StoredJournal stored, final Path journal, final AssemblyListener listener) {
-        final BackupHistory history = new BackupHistory(journal.toAbsolutePath().getParent(), listener::onNotice);
-        return evidenceOf(List.of(stored), history.tokenLater(), history.timeMs());
+    private long highest(final ToLongFunction<StoredJournal> value) {
+        return survivors.stream().mapToLong(value).max().orElse(0);
     }
 
-    /** The last record only stands in for a backup's time: a deployment whose locks guard other stores writes none. */
-    private static FloorEvidence evidenceOf(
-            final List<StoredJournal> survivors, final long tokenLater, final long backupMs) {
-        final long writtenMs = backupMs != 0
-                ? backupMs
-                : survivors.stream()
-                        .mapToLong(StoredJournal::lastRecordMs)
-                        .max()
-                        .orElse(0);
-        return new FloorEvidence(
-                survivors.stream().mapToLong(StoredJournal::tokenIssued).max().orElse(0),
-                survivors.stream().mapToLong(StoredJournal::storedFloor).max().orElse(0),
-                tokenLater,
-                writtenMs,
-                System.currentTimeMillis(),
-                TokenClock.covers(backupMs) ? highestOf(survivors.get(0)) : 0);
-    }
-
-    private static long highestOf(final StoredJournal backup) {
-        return Math.max(backup.tokenIssued(), backup.storedFloor());
-    }
-
-    private static void requireRightClock(final FloorEvidence evidence) {
+    private void requireRightClock() {
         if (evidence.isClockWrong()) {
             throw new AssemblyException(
                     FailureKind.INVALID,
@@ -223,17 +182,6 @@ public final class NewFloor {
                             + Instant.ofEpochMilli(evidence.writtenMs())
                             + "; set the clock, and run this command again. If the journal's time is the wrong one,"
                             + " back it up again with --allow-incomplete, and restore that backup");
-        }
-    }
-
-    /** Waits briefly for check-ins, because the first command after an upgrade or a rebuild raises the feature level. */
-    public static Optional<Standing> look(final Registry registry, final JournalEntry entry, final Duration wait) {
-        for (int tries = 1; ; tries++) {
-            final Optional<Standing> standing = registry.checkIn(CheckIn.look(entry), wait);
-            if (standing.isPresent() || tries == LEVEL_TRIES_MAX) {
-                return standing;
-            }
-            LockSupport.parkNanos(LEVEL_PAUSE_NS);
         }
     }
 
@@ -249,9 +197,7 @@ public final class NewFloor {
     private static long issue(
             final Registry registry, final JournalEntry entry, final long raise, final Duration wait) {
         try {
-            return registry.checkIn(CheckIn.floor(entry, raise), wait)
-                    .map(Standing::token)
-                    .orElse(0L);
+            return registry.checkIn(CheckIn.floor(entry, raise), wait).token();
         } catch (final AssemblyException failed) {
             if (raise == 0 || failed.kind() != FailureKind.REFUSED) {
                 throw failed;

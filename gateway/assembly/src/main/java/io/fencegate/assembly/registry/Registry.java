@@ -6,7 +6,6 @@ import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.RegistryPage;
 import io.fencegate.core.registry.Standing;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * The sequencer's registry of journals. Each call sends its request until it gets a response. It throws a
@@ -15,11 +14,7 @@ import java.util.Optional;
 public interface Registry {
     RegistryPage change(JournalChange change, Duration wait);
 
-    /** Returns empty if the sequencer's feature level has no check-ins. */
-    Optional<Standing> checkIn(CheckIn request, Duration wait);
-
-    /** Returns a token that is above all that the sequencer has issued, at any feature level. */
-    long acquireToken(Duration wait);
+    Standing checkIn(CheckIn request, Duration wait);
 
     /** Returns whether grants have seals. */
     default boolean isSealed(final Duration wait) {

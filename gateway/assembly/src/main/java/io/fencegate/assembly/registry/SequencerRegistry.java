@@ -47,9 +47,6 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
     /** The pause between two calls of {@link #keepAlive}. */
     public static final long KEEP_ALIVE_MS = 250;
 
-    /** The name whose lease gives a token floor if the sequencer has no check-ins. */
-    static final String FLOOR_LEASE = "fencegate.restore";
-
     /** Each attempt resolves the hosts again, which may not have existed at the previous one. */
     private static final long ATTEMPT_MS = 10_000;
 
@@ -119,13 +116,8 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
     }
 
     @Override
-    public Optional<Standing> checkIn(final CheckIn request, final Duration wait) {
+    public Standing checkIn(final CheckIn request, final Duration wait) {
         return call(registry -> registry.checkIn(request, wait), wait);
-    }
-
-    @Override
-    public long acquireToken(final Duration wait) {
-        return call(registry -> registry.acquireToken(wait), wait);
     }
 
     @Override
@@ -180,7 +172,7 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
                 } catch (final LeaseRefusedException refused) {
                     requireTooOld(refused);
                     if (!isTooOld && progress != null) {
-                        progress.beginPhase("waiting for the sequencer to reach feature level 4");
+                        progress.beginPhase("waiting for the sequencer to raise its feature level");
                     }
                     isTooOld = true;
                 } catch (final LoginRefusedException refused) {
@@ -224,7 +216,7 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
         }
         if (client == null) {
             client = FencegateClient.connect(config(deadlineNs));
-            connected = new ClientRegistry(client, endpoints, keys, FLOOR_LEASE);
+            connected = new ClientRegistry(client, endpoints, keys);
         }
         polledNs = System.nanoTime();
         return connected;
@@ -282,8 +274,8 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
         return new AssemblyException(
                 FailureKind.UNREACHABLE,
                 isTooOld
-                        ? "the sequencer has no registry of journals: endpoints=" + endpoints
-                                + "; it has one from feature level 4, once all its nodes have run this release together"
+                        ? "the sequencer has the feature level of a release before 0.5.0: endpoints=" + endpoints
+                                + "; that rises once all its nodes have run this release together"
                         : "no response from the sequencer: endpoints=" + endpoints + " waitMs=" + wait.toMillis()
                                 + "; check that a majority of its nodes run and can reach this host");
     }

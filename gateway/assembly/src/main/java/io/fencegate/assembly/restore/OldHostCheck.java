@@ -2,6 +2,7 @@ package io.fencegate.assembly.restore;
 
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.report.AssemblyException;
@@ -53,11 +54,7 @@ public final class OldHostCheck {
      * @throws AssemblyException INVALID if it must not run
      */
     public static void start(final Site site, final Supplier<List<String>> hosts, final Components components) {
-        if (new RestoreStaging(site.directory()).isUnfinished()) {
-            throw new AssemblyException(
-                    FailureKind.INVALID,
-                    "a restore is unfinished: dir=" + site.directory() + "; run fencegate server restore again");
-        }
+        DataDirectory.requireNoRestore(site.directory());
         final OldHostCheck check = new OldHostCheck(site, hosts);
         // A directory of that name is what the released way to restore may have left.
         if (Files.isRegularFile(site.directory().resolve(RestoreRecord.FILE_NAME))) {
@@ -72,8 +69,8 @@ public final class OldHostCheck {
      *
      * @param oldHosts those that the source of the restore knows
      */
-    static void requireStopped(final Configuration configuration, final List<String> oldHosts) {
-        final List<String> newHosts = configuration.get(Settings.SEQUENCER_MEMBERS);
+    static void requireStopped(
+            final Configuration configuration, final List<String> newHosts, final List<String> oldHosts) {
         reportsOf(ask(Stream.concat(newHosts.stream(), oldHosts.stream())
                         .distinct()
                         .toList()))

@@ -2,7 +2,6 @@ package io.fencegate.assembly.restore;
 
 import io.fencegate.assembly.config.ClientSettings;
 import io.fencegate.assembly.directory.DataDirectory;
-import io.fencegate.assembly.registry.NewFloor;
 import io.fencegate.assembly.registry.SequencerRegistry;
 import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.report.AssemblyException;
@@ -11,10 +10,10 @@ import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.FailureText;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.codecs.internal.SyncedFile;
+import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.RegistryAction;
-import io.fencegate.core.registry.Standing;
 import io.fencegate.journal.JournalIdentity;
 import io.fencegate.journal.backup.FileCopy;
 import io.fencegate.sequencer.bootstrap.BootstrapPolicy;
@@ -59,9 +58,9 @@ public final class RestoreRequest {
         return Files.exists(directory.resolve(NAME));
     }
 
-    /** Returns whether {@code server restore} has begun or finished here, and the cluster has not served yet. */
+    /** Returns whether a restore has begun or finished here, and the cluster has not served yet. */
     public boolean hasBegun() {
-        return exists() || new RestoreStaging(directory).isUnfinished();
+        return exists() || DataDirectory.hasUnfinishedRestore(directory);
     }
 
     /**
@@ -79,7 +78,7 @@ public final class RestoreRequest {
                     : BootstrapPolicy.NO_RESTORE;
         } catch (final NumberFormatException damaged) {
             throw new AssemblyException(
-                    FailureKind.DAMAGED, "the file is damaged: file=" + file + "; run fencegate server restore again");
+                    FailureKind.DAMAGED, "the file is damaged: file=" + file + "; run fencegate restore again");
         } catch (final IOException unusable) {
             throw DataDirectory.unusable(directory, unusable);
         }
@@ -108,8 +107,7 @@ public final class RestoreRequest {
         final JournalEntry own = site.entryOf(JournalIdentity.of(site.journal()));
         try (SequencerRegistry registry =
                 new SequencerRegistry(site.configuration(), SealKeyFile.configured(site.configuration()), listener)) {
-            final JournalEntry known =
-                    NewFloor.look(registry, own, WAIT).map(Standing::known).orElse(null);
+            final JournalEntry known = registry.checkIn(CheckIn.look(own), WAIT).known();
             if (isAwaited) {
                 registry.requireBoundSeals();
                 final RulesChange.Result rules = applyRules(registry, listener);

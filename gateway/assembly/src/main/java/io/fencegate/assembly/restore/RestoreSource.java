@@ -2,6 +2,7 @@ package io.fencegate.assembly.restore;
 
 import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.registry.StoredJournal;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
@@ -25,7 +26,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The backup or the surviving data directory that a cluster is restored from. Its journal is only read. Methods throw
+ * The backup or the surviving data directory that is restored. Its journal is only read. Methods throw
  * the journal's exceptions if that is damaged.
  *
  * @param home the directory of the backup, or the data directory
@@ -36,10 +37,9 @@ record RestoreSource(Path home, Path journal, boolean isBackup, RestoreInfo info
     /**
      * Finds the newest backup, or else the longest journal, in a directory that the operator names.
      *
-     * @param target the journal that {@link #copy} will create
+     * @param into the site whose journal {@link #copy} will create
      */
-    static RestoreSource of(final Path given, final JournalConfig target, final Consumer<String> notices)
-            throws IOException {
+    static RestoreSource of(final Path given, final Site into, final Consumer<String> notices) throws IOException {
         if (!Files.isDirectory(given)) {
             throw new AssemblyException(FailureKind.INVALID, "no such directory: dir=" + given);
         }
@@ -48,7 +48,8 @@ record RestoreSource(Path home, Path journal, boolean isBackup, RestoreInfo info
                 || JournalBackup.isBackup(Backups.journalOf(given))
                 || backups.newest().isPresent()
                 || Files.exists(backups.lock())) {
-            final Path backup = JournalRestore.prepare(given, target).backup();
+            final Path backup = JournalRestore.prepare(given, into.journalConfig(into.journal()))
+                    .backup();
             final Manifest manifest = Manifest.read(backup);
             return new RestoreSource(
                     backup, Backups.journalOf(backup), true, RestoreInfo.of(manifest), Completeness.doubtOf(manifest));
@@ -86,13 +87,17 @@ record RestoreSource(Path home, Path journal, boolean isBackup, RestoreInfo info
                 .orElse(List.of());
     }
 
-    /** Makes a verified copy with a token floor, as the first journal of a new cluster. Returns its last position. */
-    long copy(final JournalConfig target, final Floor floor, final Consumer<String> progress) throws IOException {
+    /** Makes a verified copy with a token floor, which for a member is the first journal of a new cluster. Returns its last position. */
+    long copy(final Site into, final Floor floor, final Consumer<String> progress) throws IOException {
+        final JournalConfig target = into.journalConfig(into.journal());
         if (!isBackup) {
             return JournalImport.copy(journal, target, floor).positionLast();
         }
         final JournalRestore restore = JournalRestore.prepare(home, target);
         restore.run(floor, progress);
+        if (!into.isMember()) {
+            return restore.position();
+        }
         final Path partition = target.directory().resolve(PartitionFile.NAME);
         if (Files.exists(partition)) {
             Files.move(partition, target.directory().resolveSibling(PartitionFile.NAME));

@@ -1,5 +1,6 @@
 package io.fencegate.assembly.restore;
 
+import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.LastBackup;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
@@ -17,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Replaces a host's data by that of a restore. No server starts while one of the first two directories exists.
+ * Replaces a host's or a member's data by that of a restore. No server starts while one of the first two directories exists.
  *
  * <pre>
  *   DIR/restore.new/         the new data, while it is copied; the old data is untouched
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  */
 final class RestoreStaging {
     /** Anything else in the directory, such as a secret file or backups, is the operator's. */
-    private static final List<String> DATA = List.of(
+    private static final List<String> OF_HOST = List.of(
             "sequencer",
             "gateway",
             "journal",
@@ -48,28 +49,32 @@ final class RestoreStaging {
             RestoreRequest.NAME,
             RestoreRequest.JOINED_NAME);
 
+    /** A sequencer node may share the directory, and keeps running. */
+    private static final List<String> OF_MEMBERS = List.of("gateway", RestoreRecord.FILE_NAME);
+
     private static final String OLD = "old";
 
     private final Path directory;
     private final Path ready;
+    private final List<String> data;
 
-    RestoreStaging(final Path directory) {
-        this.directory = directory;
-        ready = directory.resolve("restore.ready");
+    RestoreStaging(final RestoreTarget target) {
+        directory = target.site().directory();
+        data = switch (target) {
+            case RestoreTarget.Host _ -> OF_HOST;
+            case RestoreTarget.Gateway _ -> OF_MEMBERS;
+        };
+        ready = directory.resolve(DataDirectory.RESTORE_READY);
     }
 
     /** Returns the directory in which the new data is built, in the layout of a data directory. */
     Path path() {
-        return directory.resolve("restore.new");
-    }
-
-    boolean isUnfinished() {
-        return Files.exists(path()) || Files.exists(ready);
+        return directory.resolve(DataDirectory.RESTORE_NEW);
     }
 
     /** Throws INVALID if some data is on another volume, which a rename would fail on, or leave behind. */
     void requireOneVolume() throws IOException {
-        for (final String name : DATA) {
+        for (final String name : data) {
             final Path entry = directory.resolve(name);
             if (Files.isSymbolicLink(entry)
                     || Files.isDirectory(entry) && !Files.getFileStore(entry).equals(Files.getFileStore(directory))) {
@@ -109,7 +114,7 @@ final class RestoreStaging {
 
     private Optional<Path> setAside() throws IOException {
         final Path old = ready.resolve(OLD);
-        for (final String name : DATA) {
+        for (final String name : data) {
             if (Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
                 move(directory.resolve(name), old.resolve(name));
             }

@@ -1,2 +1,2 @@
-/** Internal: builds a new cluster from a backup, or from what a host of the lost one has left. */
+/** Internal: rebuilds a deployment or a gateway from a backup, or from what a server has left. */
 package io.fencegate.assembly.restore;

@@ -31,7 +31,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
@@ -296,13 +295,12 @@ class PreparationTest {
             }
 
             @Override
-            public Optional<Standing> checkIn(final CheckIn request, final Duration wait) {
-                return link == Link.DOWN ? Optional.empty() : Optional.of(registry.checkIn(request, 100, 1));
-            }
-
-            @Override
-            public long acquireToken(final Duration wait) {
-                throw new AssertionError("these tests give their floors");
+            public Standing checkIn(final CheckIn request, final Duration wait) {
+                if (link == Link.DOWN) {
+                    waits.add(wait);
+                    throw new AssemblyException(FailureKind.UNREACHABLE, "no response");
+                }
+                return registry.checkIn(request, 100, 1);
             }
         };
         return new Preparation(

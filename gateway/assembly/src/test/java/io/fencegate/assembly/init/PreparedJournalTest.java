@@ -26,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -134,12 +133,7 @@ class PreparedJournalTest implements Registry {
     }
 
     @Override
-    public Optional<Standing> checkIn(final CheckIn request, final Duration wait) {
-        return Optional.of(registry.checkIn(request, 100, 1));
-    }
-
-    @Override
-    public long acquireToken(final Duration wait) {
-        throw new AssertionError("no floor is needed");
+    public Standing checkIn(final CheckIn request, final Duration wait) {
+        return registry.checkIn(request, 100, 1);
     }
 }

@@ -3,7 +3,6 @@ package io.fencegate.assembly.init;
 import static io.fencegate.assembly.init.PreparationTest.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +12,6 @@ import io.fencegate.assembly.registry.Site.Starter;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.core.checkin.CheckInSession;
-import io.fencegate.core.checkin.CheckInState;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.registry.BoundFloor;
@@ -34,7 +32,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -64,7 +61,6 @@ class ReplacementTest {
         private Runnable afterChange = () -> {};
         private long token = 100;
         private long lateFenceMs = Long.MAX_VALUE;
-        private int requestsBelowLevel;
         private boolean isSealedByEarlierRelease;
 
         Sequencer() {
@@ -85,19 +81,11 @@ class ReplacementTest {
         }
 
         @Override
-        public Optional<Standing> checkIn(final CheckIn request, final Duration wait) {
-            if (requestsBelowLevel-- > 0) {
-                return Optional.empty();
-            }
+        public Standing checkIn(final CheckIn request, final Duration wait) {
             if (RegistryCheck.nowMs() >= lateFenceMs) {
                 token = Math.max(token, LATE_FENCE + 1);
             }
-            return Optional.of(registry.checkIn(request, request.kind() == CheckIn.Kind.FLOOR ? token++ : token, 1));
-        }
-
-        @Override
-        public long acquireToken(final Duration wait) {
-            throw new AssertionError("this sequencer has check-ins");
+            return registry.checkIn(request, request.kind() == CheckIn.Kind.FLOOR ? token++ : token, 1);
         }
 
         @Override
@@ -170,20 +158,6 @@ class ReplacementTest {
         assertFails(FailureKind.UNREACHABLE, "unfinished", () -> init(site).run(Floor.NOT_GIVEN, WAIT));
 
         assertTrue(start(Floor.NOT_GIVEN, false, single("new", Starter.UP)).token() > LATE_FENCE);
-    }
-
-    @Test
-    void aServerThatHasCheckedInWaitsUntilARebuiltSequencerHasCheckIns() {
-        final Site site = single("a", Starter.GATEWAY);
-        JournalIdentity.declare(site.journalConfig(site.journal()), Floor.NOTHING_LOST);
-        final long journalId = JournalIdentity.of(site.journal()).journalId();
-        site.checkIns().update(state -> new CheckInState(journalId, 0, 0, STAMP, Stamp.NONE, 500, Intent.NONE, null));
-        sequencer.requestsBelowLevel = 1;
-
-        final RegistryCheck.Finding finding =
-                check(site).compare(site.server(Floor.NOT_GIVEN).orElseThrow(), Intent.NONE, true);
-
-        assertNotNull(finding.standing(), "the start went on without the registry");
     }
 
     @Test

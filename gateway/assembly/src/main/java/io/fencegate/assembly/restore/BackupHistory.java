@@ -1,4 +1,4 @@
-package io.fencegate.assembly.registry;
+package io.fencegate.assembly.restore;
 
 import io.fencegate.assembly.report.FailureText;
 import io.fencegate.core.registry.BoundFloor;
@@ -17,26 +17,26 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Internal: what a series of backups knows about the tokens after one of them. A file that cannot be used is left
+ * What a series of backups knows about the tokens after one of them. A file that cannot be used is left
  * out, because a restore must work from a read-only or partly damaged series.
  *
  * <p>Runs on the main thread.
  */
-public final class BackupHistory {
+final class BackupHistory {
     /** A trial with an enormous {@code --floor} must not make the real restore use up the tokens. */
-    public static final long GIVEN_FLOOR_RECORDED_MAX = 1L << 62;
+    static final long GIVEN_FLOOR_RECORDED_MAX = 1L << 62;
 
     private final Path backup;
     private final Consumer<String> notices;
 
     /** {@code backup} is the directory of the one that is restored. */
-    public BackupHistory(final Path backup, final Consumer<String> notices) {
+    BackupHistory(final Path backup, final Consumer<String> notices) {
         this.backup = backup.toAbsolutePath().normalize();
         this.notices = notices;
     }
 
     /** Records a restore's floor in every backup of the series, since the next attempt may choose another. */
-    public void record(final long floor) {
+    void record(final long floor) {
         for (final Path each : series()) {
             try {
                 RestoreRecord.raise(each, floor);
