@@ -94,7 +94,6 @@ class ReplicatedGatewayTest {
     @Tag("full")
     void aDamagedRaftDirectoryIsRebuiltAndABackupStartsANewClusterThatRefusesOldTickets() throws Exception {
         final Path system = directory.resolve("system");
-        final Path restored = directory.resolve("restored");
         final Path memory = Files.createDirectory(directory.resolve("memory"));
         final String[] up =
                 ("up --nodes 1 --gateways 3 --dir " + system + " --set memory.directory=" + memory).split(" ");
@@ -112,8 +111,8 @@ class ReplicatedGatewayTest {
         assertADamagedRaftDirectoryIsRebuilt(system, memory, up);
         Files.move(system.resolve("gateway"), directory.resolve("lost"));
 
-        assertSucceeds("", "restore " + directory.resolve("backups") + " --floor " + floor + " --dir " + restored);
-        assertSucceeds("", "journal import " + restored + " --node 0 --floor " + floor + " --dir " + system);
+        assertSucceeds(
+                "", "restore " + directory.resolve("backups") + " --floor " + floor + " --node 0 --dir " + system);
 
         try (Spawned second = Spawned.start(directory, up)) {
             assertTrue(String.valueOf(second.line()).startsWith("READY"), second.err());

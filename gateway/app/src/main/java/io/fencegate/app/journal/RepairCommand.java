@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
 public final class RepairCommand implements Callable<Integer> {
     private static final String MEMBER_ADVICE = "if the other members are serving, stop this one, delete its directory"
             + " (gateway/nodeI) and start it: it copies the journal from them. Otherwise delete nothing, and see"
-            + " \"Recover from the loss of a majority\" in docs/reference/role-procedures.md";
+            + " \"Repair a damaged journal\" in docs/reference/restores.md";
 
     private final Terminal terminal;
 

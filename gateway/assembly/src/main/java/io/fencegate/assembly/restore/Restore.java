@@ -194,7 +194,7 @@ public final class Restore {
         final Floor given = target.givenFloor();
         if (given.isGiven()
                 && !source.isBackup()
-                && given.token() <= stored.extent().fenceHighest()) {
+                && given.token() <= Math.max(stored.extent().fenceHighest(), stored.storedFloor())) {
             throw stored.floorTooLow(given, "leave out --floor to get one from the sequencer");
         }
         final Floor floor = given.isGiven()

@@ -48,8 +48,7 @@ public final class NodeGuard {
     public static final String REBUILD = "see \"Rebuild the sequencer\" in docs/reference/role-procedures.md";
 
     /** The same for the members of a gateway that runs by itself. */
-    public static final String REFOUND =
-            "see \"Recover from the loss of a majority\" in docs/reference/role-procedures.md";
+    public static final String REFOUND = "see \"Restore a cluster\" in docs/operate/recovery.md";
 
     private static final String LOST = "state.lost";
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);

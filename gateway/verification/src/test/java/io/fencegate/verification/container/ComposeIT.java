@@ -34,8 +34,7 @@ final class ComposeIT {
     private static final String ROLES_PAGE = "docs/reference/role-procedures.md";
     private static final String BACK_UP = "rm -rf /tmp/backup && fencegate backup . /tmp/backup >&2"
             + " && tar -cS -C /tmp backup && rm -r /tmp/backup";
-    private static final String RESTORE =
-            "fencegate restore /tmp/backup --dir restored && fencegate journal import restored --dir .";
+    private static final String RESTORE = "fencegate restore /tmp/backup --dir .";
     private static final String SPLIT =
             "fencegate journal split --partitions 2 --ends \"$0\" && mkdir old && mv gateway partition* old";
     private static final String KEEP_FIRST = "mv old/partition0/gateway .";
@@ -168,7 +167,7 @@ final class ComposeIT {
     /** Loses every member's volume, and follows the manual on Kubernetes. */
     private void backUpAndRestore(final Image image) throws Exception {
         assertContains(Files.readString(Image.ROOT.resolve("docs/operate/containers.md")), BACK_UP);
-        assertContains(Files.readString(Image.ROOT.resolve(ROLES_PAGE)), RESTORE);
+        assertContains(Files.readString(Image.ROOT.resolve("docs/operate/containers.md")), RESTORE);
         exec("gateway-0", List.of("sh", "-c", "(" + BACK_UP + ") >/tmp/backup.tar"))
                 .succeed();
         stop(GATEWAYS);

@@ -3,9 +3,7 @@ package io.fencegate.verification.upgrade;
 import static io.fencegate.verification.upgrade.LoopbackHosts.THIS_RELEASE;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.assembly.role.Creation;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,13 +71,14 @@ class ReleasedHostSamplesTest extends ReleasedHostSamples {
     @Tag("full")
     void theBackupAndTheSecretFileRestoreALostCluster() throws Exception {
         unpack("backup");
-        final Path restored = directory.resolve("restored");
 
-        new Creation(hosts.data(0)).request();
-        hosts.start(THIS_RELEASE, "sequencer", 0, 1, 2);
-        call("", "restore", directory.resolve("backups").toString(), "--dir=" + restored);
-        call("", "journal", "import", restored.toString(), "--dir=" + hosts.data(0));
-        hosts.stop(0, 1, 2);
+        call(
+                "",
+                "restore",
+                directory.resolve("backups").toString(),
+                "--node=0",
+                "--dir=" + hosts.data(0),
+                "--grant-delay=0s");
         hosts.start(THIS_RELEASE, "server", 0, 1, 2);
 
         hosts.awaitHealthy();
