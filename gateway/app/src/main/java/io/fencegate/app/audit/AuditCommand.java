@@ -2,14 +2,12 @@ package io.fencegate.app.audit;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.journal.BackupChoice;
-import io.fencegate.app.journal.JournalLocation;
+import io.fencegate.app.journal.JournalDirectoryCommand;
 import io.fencegate.app.lifecycle.ShutdownSignal;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
-import io.fencegate.assembly.report.FailureText;
 import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.JournalReader;
@@ -20,14 +18,12 @@ import io.fencegate.journal.Replay;
 import io.fencegate.journal.TimeSearch.Positions;
 import io.fencegate.journal.recovery.Cut;
 import io.fencegate.journal.recovery.JournalCorruptException;
-import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView.Kind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -55,17 +51,9 @@ import picocli.CommandLine.Option;
                     + " 2 invalid usage, or no journal; 4 the journal is damaged, violates a fencing rule or does"
                     + " not match the hash."
         })
-public final class AuditCommand implements Callable<Integer> {
+public final class AuditCommand extends JournalDirectoryCommand {
     private static final int POLL_LIMIT = 1024;
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(5);
-
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Mixin
-    private JournalLocation location;
 
     @Option(
             names = "--verify",
@@ -130,16 +118,12 @@ public final class AuditCommand implements Callable<Integer> {
     private boolean wide;
 
     public AuditCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
-    public Integer call() {
-        return location.run(terminal, output.json(), this::execute);
-    }
-
-    private int execute() {
-        format = output.json() ? RowFormat.JSON : format;
+    protected int execute(final Path directory) {
+        format = json() ? RowFormat.JSON : format;
         if ((against != null || hash) && (verify || resource != null || incidents || follow)) {
             // A hash covers a fixed, unfiltered range of records, and proves nothing about later ones.
             throw new CommandException(
@@ -160,33 +144,22 @@ public final class AuditCommand implements Callable<Integer> {
         if (Math.max(1, from) > last()) {
             throw new CommandException(ExitCode.USAGE, "the range is empty: --from " + from + " --to " + to);
         }
-        final BackupChoice choice = BackupChoice.of(location.directory(), terminal);
+        final BackupChoice choice = BackupChoice.of(directory, terminal());
         final Path journal = choice.journal();
         if (!verify) {
-            choice.warnIfDamaged(terminal);
+            choice.warnIfDamaged(terminal());
         }
-        try {
-            if (against != null) {
-                return compare(journal).code();
-            }
-            if (hash) {
-                printHash(hashOf(journal, from, last()));
-                return ExitCode.DONE.code();
-            }
-            if (!verify || resource != null || from > 1 || to != null || incidents || times.isGiven()) {
-                printRows(journal);
-            }
-            return (verify ? printReport(journal) : ExitCode.DONE).code();
-        } catch (final JournalForeignException invalid) {
-            throw new CommandException(ExitCode.USAGE, invalid.getMessage());
-        } catch (final UncheckedIOException failed) {
-            throw new CommandException(ExitCode.USAGE, FailureText.describe(failed));
-        } catch (final JournalTrimmedException trimmed) {
-            throw new CommandException(ExitCode.REFUSED, trimmed.getMessage());
-        } catch (final JournalCorruptException corrupt) {
-            throw new CommandException(
-                    ExitCode.VIOLATION, corrupt.getMessage() + "; nothing was changed; see: fencegate audit --verify");
+        if (against != null) {
+            return compare(journal).code();
         }
+        if (hash) {
+            printHash(hashOf(journal, from, last()));
+            return ExitCode.DONE.code();
+        }
+        if (!verify || resource != null || from > 1 || to != null || incidents || times.isGiven()) {
+            printRows(journal);
+        }
+        return (verify ? printReport(journal) : ExitCode.DONE).code();
     }
 
     private long last() {
@@ -194,14 +167,14 @@ public final class AuditCommand implements Callable<Integer> {
     }
 
     private void printRows(final Path journal) {
-        final RowPrinter rows = new RowPrinter(terminal, format, wide);
+        final RowPrinter rows = new RowPrinter(terminal(), format, wide);
         final Optional<Positions> positions = times.positions(journal)
                 .filter(found -> found.first() <= last() && found.last() >= from)
                 .map(found -> new Positions(Math.max(from, found.first()), Math.min(last(), found.last())));
         positions.ifPresent(found -> printRows(journal, found.first(), found.last(), rows));
         if (times.isGiven() && rows.isEmpty() && !follow) {
             rows.flush();
-            terminal.printNotice("no matching record is in the time range:" + times.describe());
+            terminal().printNotice("no matching record is in the time range:" + times.describe());
         }
     }
 
@@ -220,7 +193,7 @@ public final class AuditCommand implements Callable<Integer> {
         }
         try (JournalReader reader = replay.open()) {
             if (first < reader.positionFirst()) {
-                terminal.printNotice("retention removed earlier records: positionFirst=" + reader.positionFirst());
+                terminal().printNotice("retention removed earlier records: positionFirst=" + reader.positionFirst());
             }
             final RecordHandler handler = record -> {
                 if (record.isPlaceholder()) {
@@ -239,7 +212,7 @@ public final class AuditCommand implements Callable<Integer> {
                 printTornTail(reader.cut());
             }
         } catch (final JournalTrimmedException trimmed) {
-            terminal.printNotice(trimmed.getMessage());
+            terminal().printNotice(trimmed.getMessage());
             if (trimmed.positionFirst() <= last) {
                 printRows(journal, trimmed.positionFirst(), last, rows);
             }
@@ -272,9 +245,10 @@ public final class AuditCommand implements Callable<Integer> {
 
     private void printTornTail(final Cut truncation) {
         if (truncation != null) {
-            terminal.printNotice((copy ? "this copy has a torn tail: " : "ignoring data after the end of the journal: ")
-                    + "file=" + truncation.file() + " position=" + truncation.position() + " reason: "
-                    + truncation.reason());
+            terminal()
+                    .printNotice((copy ? "this copy has a torn tail: " : "ignoring data after the end of the journal: ")
+                            + "file=" + truncation.file() + " position=" + truncation.position() + " reason: "
+                            + truncation.reason());
         }
     }
 
@@ -283,7 +257,7 @@ public final class AuditCommand implements Callable<Integer> {
     }
 
     private <T> T withProgress(final String message, final Supplier<T> work) {
-        final Progress progress = Progress.start(terminal, message);
+        final Progress progress = Progress.start(terminal(), message);
         try {
             return work.get();
         } finally {
@@ -292,8 +266,11 @@ public final class AuditCommand implements Callable<Integer> {
     }
 
     private void printHash(final JournalHash result) {
-        terminal.print(
-                format == RowFormat.JSON ? Json.text(Json.object().put("hash", result.toString())) : "hash=" + result);
+        terminal()
+                .print(
+                        format == RowFormat.JSON
+                                ? Json.text(Json.object().put("hash", result.toString()))
+                                : "hash=" + result);
     }
 
     private ExitCode compare(final Path journal) {
@@ -305,10 +282,11 @@ public final class AuditCommand implements Callable<Integer> {
         }
         final JournalHash actual = hashOf(journal, expected.positionFirst(), expected.positionLast());
         if (actual.equals(expected)) {
-            terminal.print(
-                    format == RowFormat.JSON
-                            ? Json.text(Json.object().put("same", true).put("hash", actual.toString()))
-                            : "same: the records match the hash: hash=" + actual);
+            terminal()
+                    .print(
+                            format == RowFormat.JSON
+                                    ? Json.text(Json.object().put("same", true).put("hash", actual.toString()))
+                                    : "same: the records match the hash: hash=" + actual);
             return ExitCode.DONE;
         }
         if (actual.positionFirst() > expected.positionFirst()) {
@@ -338,9 +316,9 @@ public final class AuditCommand implements Callable<Integer> {
                 "verifying the journal: dir=" + journal,
                 () -> copy && !isBackup ? JournalVerifier.verifyCopy(journal) : JournalVerifier.verify(journal));
         if (format == RowFormat.JSON) {
-            terminal.print(Json.text(AuditReport.json(report)));
+            terminal().print(Json.text(AuditReport.json(report)));
         } else {
-            terminal.print(AuditReport.text(report));
+            terminal().print(AuditReport.text(report));
         }
         return report.isIntact() ? ExitCode.DONE : ExitCode.VIOLATION;
     }

@@ -217,13 +217,11 @@ public final class BackupCommand extends ClientCommand {
         warning.ifPresent(text -> json.put("warning", text));
         json.put("rules", rules);
         rulesWarning.ifPresent(text -> json.put("rulesWarning", text));
-        terminal()
-                .print(
-                        json()
-                                ? Json.text(json)
-                                : "BACKED_UP backup=" + backup.directory() + " position=" + backup.position()
-                                        + " bytesCopied=" + backup.bytesCopied() + " rules=" + rules
-                                        + (warning.isEmpty() ? "" : " complete=false"));
+        print(
+                json,
+                "BACKED_UP backup=" + backup.directory() + " position=" + backup.position()
+                        + " bytesCopied=" + backup.bytesCopied() + " rules=" + rules
+                        + (warning.isEmpty() ? "" : " complete=false"));
     }
 
     /** Called before the copy gets its name, so that one which ends too early never passes for complete. */

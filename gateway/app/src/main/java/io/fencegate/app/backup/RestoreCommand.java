@@ -19,7 +19,6 @@ import io.fencegate.assembly.restore.RestoreTarget;
 import io.fencegate.assembly.restore.RulesChange;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.checkin.TokenFloors;
 import io.fencegate.journal.Floor;
 import io.fencegate.sequencer.bootstrap.LeaseSettings;
@@ -254,7 +253,7 @@ public final class RestoreCommand extends ClientCommand {
                 .put("complete", result.doubt().isEmpty());
         final String text = "RESTORED " + sourceName + "=" + result.source() + " position=" + result.position()
                 + " floor=" + result.floor() + moreText + (result.doubt().isEmpty() ? "" : " complete=false");
-        terminal().print(json() ? Json.text(json) : NameText.printable(text));
+        print(json, text);
     }
 
     private void explainDelay(final long delayMs) {

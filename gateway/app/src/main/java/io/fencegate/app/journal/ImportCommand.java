@@ -1,39 +1,31 @@
 package io.fencegate.app.journal;
 
 import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.ConfiguredCommand;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.lifecycle.TerminalListener;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
-import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.directory.PartitionDirectories;
 import io.fencegate.assembly.registry.NewFloor;
+import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.registry.StoredJournal;
-import io.fencegate.assembly.report.FailureText;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.FloorMissingException;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.journal.JournalIdentity;
 import io.fencegate.journal.JournalImport;
-import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.JournalReport;
-import io.fencegate.journal.recovery.JournalCorruptException;
-import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.replica.MemberConfig;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.OptionalInt;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -54,14 +46,7 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 imported; 2 invalid usage, the source is in use or retired, the member has data, the"
                     + " floor is too low or missing, or the disk is full; 3 sequencer unreachable; 4 the source is damaged."
         })
-public final class ImportCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Mixin
-    private ConfigurationOptions options;
+public final class ImportCommand extends ConfiguredCommand {
 
     @Parameters(paramLabel = "SOURCE", description = "Journal directory, or the data directory that contains it.")
     private Path source;
@@ -77,21 +62,17 @@ public final class ImportCommand implements Callable<Integer> {
     private String floor;
 
     public ImportCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
-    public Integer call() {
-        return options.run(terminal, output.json(), Map.of(), this::execute);
-    }
-
-    private int execute(final Configuration configuration) {
+    protected int execute(final Configuration configuration) {
         if (node < 0 || node >= GatewayDirectory.MEMBERS_MAX) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "no such member: --node " + node + "; expected 0 to " + (GatewayDirectory.MEMBERS_MAX - 1));
         }
-        final Path directory = options.directory(terminal);
+        final Path directory = directory();
         final Path journal = MemberConfig.journalOf(GatewayDirectory.member(directory, node));
         final Path from = JournalChoice.only(source);
         DataDirectory.requireNoBackup(from);
@@ -99,13 +80,16 @@ public final class ImportCommand implements Callable<Integer> {
         final DataDirectory lock = DataDirectory.lock(directory, "import");
         try {
             requireNoCluster(directory);
-            print(importInto(from, journal, configuration, directory), journal);
+            return JournalErrors.explained(from, "nothing was lost", () -> {
+                print(importInto(from, journal, configuration, directory), journal);
+                terminal()
+                        .printNotice("imported; the source is retired. Start member " + node
+                                + " here, and all the others with empty directories");
+                return ExitCode.DONE.code();
+            });
         } finally {
             lock.close();
         }
-        terminal.printNotice("imported; the source is retired. Start member " + node
-                + " here, and all the others with empty directories");
-        return ExitCode.DONE.code();
     }
 
     /** A second journal, or an old Raft log, on any member would contradict the imported one. */
@@ -125,33 +109,19 @@ public final class ImportCommand implements Callable<Integer> {
 
     private JournalReport importInto(
             final Path from, final Path journal, final Configuration configuration, final Path directory) {
-        final JournalConfig config = new JournalConfig(
-                journal,
-                configuration.get(Settings.JOURNAL_SEGMENT_LENGTH),
-                configuration.get(Settings.JOURNAL_FREE_FLOOR),
-                JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
+        final JournalConfig config = new Site(configuration, directory, OptionalInt.empty()).journalConfig(journal);
         try {
             final Floor given = floor();
             try {
                 return importWith(given, from, config);
             } catch (final FloorMissingException missing) {
                 final Floor fetched = NewFloor.ofJournals(
-                                configuration, directory, List.of(from), new TerminalListener(terminal))
+                                configuration, directory, List.of(from), new TerminalListener(terminal()))
                         .orElseThrow(() -> missing);
                 return importWith(fetched, from, config);
             }
         } catch (final FloorMissingException missing) {
             throw new CommandException(ExitCode.USAGE, missing.getMessage() + NewFloor.NO_SEQUENCER);
-        } catch (final JournalInUseException | JournalForeignException refused) {
-            throw new CommandException(ExitCode.USAGE, refused.getMessage());
-        } catch (final UncheckedIOException failed) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    FailureText.describe(failed) + "; nothing was lost: fix the cause and run this command again");
-        } catch (final JournalCorruptException damaged) {
-            throw new CommandException(
-                    ExitCode.VIOLATION,
-                    damaged.getMessage() + "; nothing was imported; see: fencegate journal repair " + from);
         }
     }
 
@@ -181,13 +151,9 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private void print(final JournalReport report, final Path journal) {
-        terminal.print(
-                output.json()
-                        ? Json.text(Json.object()
-                                .put("positionLast", report.positionLast())
-                                .put("resources", report.resources())
-                                .put("journal", journal.toString()))
-                        : "positionLast=" + report.positionLast() + " resources=" + report.resources() + " journal="
-                                + journal);
+        print(Json.object()
+                .put("positionLast", report.positionLast())
+                .put("resources", report.resources())
+                .put("journal", journal.toString()));
     }
 }

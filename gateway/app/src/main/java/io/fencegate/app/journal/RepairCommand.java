@@ -3,23 +3,15 @@ package io.fencegate.app.journal;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
-import io.fencegate.assembly.report.FailureText;
-import io.fencegate.codecs.text.NameText;
 import io.fencegate.journal.BackupGuard;
-import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.JournalLoss;
 import io.fencegate.journal.JournalRepair;
 import io.fencegate.journal.JournalRole;
 import io.fencegate.journal.recovery.JournalCorruptException;
-import io.fencegate.journal.recovery.JournalForeignException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code fencegate journal repair}: reports journal damage, and truncates a damaged tail on request. */
@@ -39,18 +31,10 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 no damage, or truncated; 2 invalid usage, no journal, or the journal is in"
                     + " use by a gateway; 4 damage found."
         })
-public final class RepairCommand implements Callable<Integer> {
+public final class RepairCommand extends JournalDirectoryCommand {
     private static final String MEMBER_ADVICE = "if the other members are serving, stop this one, delete its directory"
             + " (gateway/nodeI) and start it: it copies the journal from them. Otherwise delete nothing, and see"
             + " \"Repair a damaged journal\" in docs/reference/restores.md";
-
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Mixin
-    private JournalLocation location;
 
     @Option(
             names = "--cut-at",
@@ -60,16 +44,12 @@ public final class RepairCommand implements Callable<Integer> {
     private Long truncatePosition;
 
     public RepairCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
-    public Integer call() {
-        return location.run(terminal, output.json(), this::execute);
-    }
-
-    private int execute() {
-        final Path journal = JournalChoice.only(location.directory());
+    protected int execute(final Path directory) {
+        final Path journal = JournalChoice.only(directory);
         final JournalRepair repair = new JournalRepair(journal);
         try {
             final JournalRole role = JournalRole.of(journal);
@@ -82,13 +62,14 @@ public final class RepairCommand implements Callable<Integer> {
                 }
             }
             return (truncatePosition == null ? inspect(repair, advice) : truncate(repair, journal)).code();
-        } catch (final JournalForeignException | JournalInUseException | IllegalArgumentException refused) {
+        } catch (final IllegalArgumentException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
-        } catch (final UncheckedIOException failed) {
-            throw new CommandException(ExitCode.USAGE, FailureText.describe(failed));
-        } catch (final JournalCorruptException before) {
-            throw new CommandException(ExitCode.VIOLATION, before.getMessage() + "; nothing was changed");
         }
+    }
+
+    @Override
+    protected String outcomeOfFailure() {
+        return truncatePosition == null ? super.outcomeOfFailure() : "the truncation is not complete";
     }
 
     /** Returns null if the journal can be repaired in place. */
@@ -103,23 +84,21 @@ public final class RepairCommand implements Callable<Integer> {
         final JournalRepair.Finding finding = repair.look();
         final JournalCorruptException damage = finding.damage();
         if (damage == null) {
-            terminal.print(output.json() ? Json.text(Json.object().put("state", "INTACT")) : "no damage found");
+            print(Json.object().put("state", "INTACT"), "no damage found");
             return ExitCode.DONE;
         }
         final String state = stateOf(finding);
-        terminal.print(
-                output.json()
-                        ? Json.text(Json.object()
-                                .put("state", state)
-                                .put("file", damage.file())
-                                .put("position", damage.position())
-                                .put("reason", damage.reason()))
-                        : "damaged: file=" + damage.file() + " position=" + damage.position() + " reason: "
-                                + damage.reason());
+        print(
+                Json.object()
+                        .put("state", state)
+                        .put("file", damage.file())
+                        .put("position", damage.position())
+                        .put("reason", damage.reason()),
+                "damaged: file=" + damage.file() + " position=" + damage.position() + " reason: " + damage.reason());
         if (finding.loss() != null) {
             printLoss(finding.loss(), "would be lost");
         }
-        terminal.printNotice(adviceForRole == null ? advice(finding) : adviceForRole);
+        terminal().printNotice(adviceForRole == null ? advice(finding) : adviceForRole);
         return ExitCode.VIOLATION;
     }
 
@@ -150,39 +129,37 @@ public final class RepairCommand implements Callable<Integer> {
     private ExitCode truncate(final JournalRepair repair, final Path journal) {
         final JournalLoss loss = repair.cutAt(truncatePosition);
         printLoss(loss, "lost");
-        terminal.printNotice("truncated: the removed records are saved in " + journal.resolve("aside")
-                + (loss.floor() == 0
-                        ? "; no fence was lost"
-                        : "; a fence was lost: start the gateway with --floor " + loss.floor()));
+        terminal()
+                .printNotice("truncated: the removed records are saved in " + journal.resolve("aside")
+                        + (loss.floor() == 0
+                                ? "; no fence was lost"
+                                : "; a fence was lost: start the gateway with --floor " + loss.floor()));
         return ExitCode.DONE;
     }
 
     private void printLoss(final JournalLoss loss, final String prefix) {
-        if (output.json()) {
-            terminal.print(Json.text(Json.object()
-                    .put("positionFirst", loss.positionFirst())
-                    .put("positionLast", loss.positionLast())
-                    .put("records", loss.records())
-                    .put("unreadable", loss.unreadable())
-                    .setAll(Json.exact("floor", loss.floor()))));
-        } else {
-            terminal.print(prefix + ": positionFirst=" + loss.positionFirst() + " positionLast=" + loss.positionLast()
-                    + " records=" + loss.records() + " unreadable=" + loss.unreadable());
-        }
+        print(
+                Json.object()
+                        .put("positionFirst", loss.positionFirst())
+                        .put("positionLast", loss.positionLast())
+                        .put("records", loss.records())
+                        .put("unreadable", loss.unreadable())
+                        .setAll(Json.exact("floor", loss.floor())),
+                prefix + ": positionFirst=" + loss.positionFirst() + " positionLast=" + loss.positionLast()
+                        + " records=" + loss.records() + " unreadable=" + loss.unreadable());
         for (final JournalLoss.OfResource resource : loss.resources()) {
-            terminal.print(
-                    output.json()
-                            ? Json.text(Formats.putToken(
-                                            Json.object()
-                                                    .put("resource", resource.resource())
-                                                    .put("writes", resource.writes()),
-                                            resource.token())
-                                    .put("sequence", resource.sequence())
-                                    .put("emptied", resource.isEmptied()))
-                            : prefix + ": resource=" + NameText.printable(resource.resource()) + " writes="
-                                    + resource.writes() + " token="
-                                    + Formats.token(resource.token()) + " sequence=" + resource.sequence()
-                                    + (resource.isEmptied() ? " emptied=true" : ""));
+            print(
+                    Formats.putToken(
+                                    Json.object()
+                                            .put("resource", resource.resource())
+                                            .put("writes", resource.writes()),
+                                    resource.token())
+                            .put("sequence", resource.sequence())
+                            .put("emptied", resource.isEmptied()),
+                    prefix + ": resource=" + resource.resource() + " writes="
+                            + resource.writes() + " token="
+                            + Formats.token(resource.token()) + " sequence=" + resource.sequence()
+                            + (resource.isEmptied() ? " emptied=true" : ""));
         }
     }
 }

@@ -2,27 +2,19 @@ package io.fencegate.app.journal;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Readers;
 import io.fencegate.assembly.config.SettingReader;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.GatewayDirectory;
-import io.fencegate.assembly.report.FailureText;
 import io.fencegate.journal.JournalCheckpoint;
-import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.JournalRetention;
-import io.fencegate.journal.recovery.JournalCorruptException;
-import io.fencegate.journal.recovery.JournalForeignException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code fencegate journal retain}: removes old segments. */
@@ -47,17 +39,9 @@ import picocli.CommandLine.Option;
                     + " starting on it, or files cannot be written; 4 the journal is damaged (damaged segments"
                     + " are not removed)."
         })
-public final class RetainCommand implements Callable<Integer> {
+public final class RetainCommand extends JournalDirectoryCommand {
     /** The bytes of history that one step reads and removes. An interrupted command loses at most one step. */
     private static final long STEP_LENGTH = 4L << 30;
-
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Mixin
-    private JournalLocation location;
 
     @ArgGroup(multiplicity = "1")
     private Limit limit;
@@ -90,47 +74,35 @@ public final class RetainCommand implements Callable<Integer> {
     }
 
     public RetainCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
-    public Integer call() {
-        return location.run(terminal, output.json(), this::execute);
-    }
-
-    private int execute() {
-        GatewayDirectory.findJournals(location.directory()).forEach(this::retain);
+    protected int execute(final Path directory) {
+        GatewayDirectory.findJournals(directory).forEach(this::retain);
         return ExitCode.DONE.code();
     }
 
+    @Override
+    protected String outcomeOfFailure() {
+        return "removal stopped at the damage or the failure";
+    }
+
     private void retain(final Path journal) {
-        try {
-            final JournalRetention.Removed removed = remove(journal);
-            terminal.print(
-                    output.json()
-                            ? Json.text(Json.object()
-                                    .put("positionFirst", removed.positionFirst())
-                                    .put("segments", removed.segments())
-                                    .put("bytes", removed.bytes())
-                                    .put("dryRun", isDryRun))
-                            : "positionFirst=" + removed.positionFirst() + " segments=" + removed.segments() + " bytes="
-                                    + removed.bytes() + (isDryRun ? " dryRun=true" : ""));
-            if (isDryRun && removed.positionFirst() > 1) {
-                terminal.printNotice("history before position " + removed.positionFirst()
-                        + " would be removed, except for each resource's last record and the untrimmed records"
-                        + " of kept resources; bytes does not subtract the space that their copies would take");
-            }
-        } catch (final JournalForeignException | JournalInUseException refused) {
-            throw new CommandException(ExitCode.USAGE, refused.getMessage());
-        } catch (final UncheckedIOException failed) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "could not remove all old segments: dir=" + journal + " reason=" + FailureText.describe(failed));
-        } catch (final JournalCorruptException damaged) {
-            throw new CommandException(
-                    ExitCode.VIOLATION,
-                    damaged.getMessage() + "; removal stopped at the damage; see: fencegate audit --verify "
-                            + location.directory());
+        final JournalRetention.Removed removed = remove(journal);
+        print(
+                Json.object()
+                        .put("positionFirst", removed.positionFirst())
+                        .put("segments", removed.segments())
+                        .put("bytes", removed.bytes())
+                        .put("dryRun", isDryRun),
+                "positionFirst=" + removed.positionFirst() + " segments=" + removed.segments() + " bytes="
+                        + removed.bytes() + (isDryRun ? " dryRun=true" : ""));
+        if (isDryRun && removed.positionFirst() > 1) {
+            terminal()
+                    .printNotice("history before position " + removed.positionFirst()
+                            + " would be removed, except for each resource's last record and the untrimmed records"
+                            + " of kept resources; bytes does not subtract the space that their copies would take");
         }
     }
 

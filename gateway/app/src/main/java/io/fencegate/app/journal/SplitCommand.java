@@ -1,10 +1,8 @@
 package io.fencegate.app.journal;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.ConfiguredCommand;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.lifecycle.TerminalListener;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
@@ -14,26 +12,21 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.PartitionDirectories;
 import io.fencegate.assembly.registry.NewFloor;
-import io.fencegate.assembly.report.FailureText;
-import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.assembly.registry.Site;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.FloorMissingException;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.journal.JournalInUseException;
-import io.fencegate.journal.recovery.JournalCorruptException;
-import io.fencegate.journal.recovery.JournalForeignException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code fencegate journal split}: gives a stopped deployment more partitions. */
@@ -53,14 +46,7 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 split, now or before; 2 invalid usage, a gateway is running, the members differ, the"
                     + " floor is too low or missing, or the disk is full; 3 sequencer unreachable; 4 a journal is damaged."
         })
-public final class SplitCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Mixin
-    private ConfigurationOptions options;
+public final class SplitCommand extends ConfiguredCommand {
 
     @Option(
             names = "--partitions",
@@ -85,16 +71,12 @@ public final class SplitCommand implements Callable<Integer> {
     private String floor;
 
     public SplitCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
-    public Integer call() {
-        return options.run(terminal, output.json(), Map.of(), this::execute);
-    }
-
-    private int execute(final Configuration configuration) {
-        final Path directory = options.directory(terminal);
+    protected int execute(final Configuration configuration) {
+        final Path directory = directory();
         if (count < 2 || count > Partition.COUNT_MAX) {
             throw SplitParent.refusal("out of range: --partitions " + count + "; expected 2 to " + Partition.COUNT_MAX);
         }
@@ -102,11 +84,8 @@ public final class SplitCommand implements Callable<Integer> {
             throw SplitParent.refusal("no such directory: dir=" + directory);
         }
         PartitionDirectories.requireOutsideOfUp(directory);
-        final JournalConfig journal = new JournalConfig(
-                DataDirectory.journalOf(configuration, directory),
-                configuration.get(Settings.JOURNAL_SEGMENT_LENGTH),
-                configuration.get(Settings.JOURNAL_FREE_FLOOR),
-                JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
+        final JournalConfig journal = new Site(configuration, directory, OptionalInt.empty())
+                .journalConfig(DataDirectory.journalOf(configuration, directory));
         try {
             splitLocked(directory, new DirectorySplit.Options(journal, floor(), ends));
         } catch (final FloorMissingException missing) {
@@ -114,7 +93,7 @@ public final class SplitCommand implements Callable<Integer> {
                             configuration,
                             directory,
                             singleJournals(directory, journal),
-                            new TerminalListener(terminal))
+                            new TerminalListener(terminal()))
                     .orElseThrow(() -> SplitParent.refusal(missing.getMessage() + NewFloor.NO_SEQUENCER));
             splitLocked(directory, new DirectorySplit.Options(journal, fetched, ends));
         }
@@ -124,7 +103,10 @@ public final class SplitCommand implements Callable<Integer> {
     private void splitLocked(final Path directory, final DirectorySplit.Options choices) {
         final DataDirectory lock = DataDirectory.lock(directory, "up");
         try {
-            print(directory, split(directory, choices));
+            JournalErrors.explained(directory, "nothing was lost", () -> {
+                print(directory, split(directory, choices));
+                return ExitCode.DONE.code();
+            });
         } finally {
             lock.close();
         }
@@ -140,18 +122,12 @@ public final class SplitCommand implements Callable<Integer> {
     }
 
     private boolean split(final Path directory, final DirectorySplit.Options choices) {
-        try (Progress progress = Progress.start(terminal, "splitting " + directory)) {
+        try (Progress progress = Progress.start(terminal(), "splitting " + directory)) {
             return new DirectorySplit(directory, count, choices, progress::update).run();
         } catch (final JournalInUseException running) {
             throw SplitParent.refusal(running.getMessage() + "; stop the gateway before a split");
-        } catch (final JournalForeignException refused) {
-            throw SplitParent.refusal(refused.getMessage());
-        } catch (final IOException | UncheckedIOException failed) {
-            throw SplitParent.refusal("cannot split: dir=" + directory + " reason=" + FailureText.describe(failed)
-                    + "; nothing was lost: fix the cause and run this command again");
-        } catch (final JournalCorruptException | CorruptFileException damaged) {
-            throw new CommandException(
-                    ExitCode.VIOLATION, damaged.getMessage() + "; nothing was lost; see: fencegate audit --verify");
+        } catch (final IOException failed) {
+            throw new UncheckedIOException(failed);
         }
     }
 
@@ -166,19 +142,15 @@ public final class SplitCommand implements Callable<Integer> {
         final List<Partition> children = DirectorySplit.childrenIn(directory, count);
         for (final Partition child : children) {
             final String own = PartitionDirectories.of(directory, child.index()).toString();
-            terminal.print(
-                    output.json()
-                            ? Json.text(Json.object()
-                                    .put("partition", child.toString())
-                                    .put("dir", own))
-                            : "partition=" + child + " dir=" + own);
+            print(Json.object().put("partition", child.toString()).put("dir", own));
         }
-        terminal.printNotice((isNew ? "split; the old journals are retired" : "already split; nothing was changed")
-                + ". Start "
-                + (children.size() == count && count <= Settings.PARTITIONS_MAX && ends.isEmpty()
-                        ? "fencegate up with --partitions " + count + ", or "
-                        : "")
-                + "a gateway for each directory with its gateway.partition, and give clients all " + count
-                + " gateways in order");
+        terminal()
+                .printNotice((isNew ? "split; the old journals are retired" : "already split; nothing was changed")
+                        + ". Start "
+                        + (children.size() == count && count <= Settings.PARTITIONS_MAX && ends.isEmpty()
+                                ? "fencegate up with --partitions " + count + ", or "
+                                : "")
+                        + "a gateway for each directory with its gateway.partition, and give clients all " + count
+                        + " gateways in order");
     }
 }

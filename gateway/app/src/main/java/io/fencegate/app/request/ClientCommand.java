@@ -4,8 +4,7 @@ import io.aeron.driver.MediaDriver;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.output.Json;
+import io.fencegate.app.cli.PrintingCommand;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.ClientSettings;
@@ -27,7 +26,6 @@ import io.fencegate.client.link.FileAccess;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.relay.ProxyAddresses;
 import io.fencegate.client.relay.RelayLink;
-import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
 import io.fencegate.core.grant.Ticket;
@@ -40,7 +38,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
@@ -52,7 +49,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>Runs on the main thread.
  */
-public abstract class ClientCommand implements Callable<Integer> {
+public abstract class ClientCommand extends PrintingCommand {
     /** The servers that a command uses. */
     protected enum Target {
         /** Only the sequencer. */
@@ -66,11 +63,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     /** The environment variable that holds a ticket. {@code lock} sets it. */
     public static final String TICKET_VARIABLE = "FENCEGATE_TICKET";
 
-    private final Terminal terminal;
     private final Target target;
-
-    @Mixin
-    private OutputOptions output;
 
     @Mixin
     private ClientOptions options;
@@ -80,25 +73,25 @@ public abstract class ClientCommand implements Callable<Integer> {
     private Configuration configuration;
 
     protected ClientCommand(final Terminal terminal, final Target target) {
-        this.terminal = terminal;
+        super(terminal);
         this.target = target;
     }
 
     @Override
     public Integer call() {
         defaultDirectory().ifPresent(options::defaultDirectory);
-        configuration = options.read(terminal, flags());
+        configuration = options.read(terminal(), flags());
         if (target != Target.GATEWAY
                 && !options.hasRemoteUrl()
-                && !StoppedSequencer.hasAllMembers(configuration, options.directory(terminal))) {
+                && !StoppedSequencer.hasAllMembers(configuration, options.directory(terminal()))) {
             configuration = ClientSettings.withMembersAsEndpoints(configuration);
         }
         if (options.printOnly()) {
-            ConfigurationOptions.print(configuration, terminal, output.json());
+            ConfigurationOptions.print(configuration, terminal(), json());
             return ExitCode.DONE.code();
         }
         prepare();
-        return run(configuration, options.directory(terminal));
+        return run(configuration, options.directory(terminal()));
     }
 
     /**
@@ -129,7 +122,7 @@ public abstract class ClientCommand implements Callable<Integer> {
             requireEndpoints();
         }
         progress = Progress.start(
-                terminal, proxies.map(url -> "waiting for " + url).orElseGet(this::waitingFor));
+                terminal(), proxies.map(url -> "waiting for " + url).orElseGet(this::waitingFor));
         try (MediaDriver driver = proxies.isPresent() || aeronDirectory.isPresent()
                         ? null
                         : Drivers.launchEmbedded(configuration);
@@ -140,15 +133,15 @@ public abstract class ClientCommand implements Callable<Integer> {
             return action.apply(client);
         } catch (final WriteUnansweredException inDoubt) {
             // Takes precedence over an unknown host, because the record may have been accepted.
-            throw ClientErrors.of(inDoubt, options.directory(terminal));
+            throw ClientErrors.of(inDoubt, options.directory(terminal()));
         } catch (final NotReachableException unreachable) {
             Hosts.check(configuration);
-            throw ClientErrors.of(unreachable, options.directory(terminal));
+            throw ClientErrors.of(unreachable, options.directory(terminal()));
         } catch (final FencegateException refused) {
             explainRequiredSignature(refused);
             throw hasExternalToken()
-                    ? ClientErrors.ofExternal(refused, options.directory(terminal))
-                    : ClientErrors.of(refused, options.directory(terminal));
+                    ? ClientErrors.ofExternal(refused, options.directory(terminal()))
+                    : ClientErrors.of(refused, options.directory(terminal()));
         } finally {
             progress.close();
         }
@@ -176,7 +169,7 @@ public abstract class ClientCommand implements Callable<Integer> {
 
     /** Returns the connection string for a program that the command starts, if that needs another than it inherits. */
     protected final Optional<String> urlForProgram() {
-        return options.urlForProgram(configuration, terminal);
+        return options.urlForProgram(configuration, terminal());
     }
 
     /** Validates the command's own arguments before it connects. */
@@ -195,22 +188,12 @@ public abstract class ClientCommand implements Callable<Integer> {
         return Optional.empty();
     }
 
-    protected final Terminal terminal() {
-        return terminal;
-    }
-
-    /**
-     * Prints a result as JSON or as text, depending on {@code --json}.
-     *
-     * @param text null to print nothing without {@code --json}
-     */
+    @Override
     protected final void print(final ObjectNode json, final String text) {
-        progress.close();
-        if (output.json()) {
-            terminal.print(Json.text(json));
-        } else if (text != null) {
-            terminal.print(NameText.printable(text));
+        if (progress != null) {
+            progress.close();
         }
+        super.print(json, text);
     }
 
     /**
@@ -221,15 +204,11 @@ public abstract class ClientCommand implements Callable<Integer> {
     protected final void warnOfShortTtl(final Duration ttl, final long startNs) {
         final long roundTripNs = System.nanoTime() - startNs;
         if (roundTripNs >= ttl.toNanos()) {
-            terminal.printNotice("the lease may have expired already: its time to live is shorter than the round trip:"
-                    + " ttlMs=" + ttl.toMillis() + " roundTripMs=" + TimeUnit.NANOSECONDS.toMillis(roundTripNs)
-                    + "; use a longer --ttl");
+            terminal()
+                    .printNotice("the lease may have expired already: its time to live is shorter than the round trip:"
+                            + " ttlMs=" + ttl.toMillis() + " roundTripMs=" + TimeUnit.NANOSECONDS.toMillis(roundTripNs)
+                            + "; use a longer --ttl");
         }
-    }
-
-    /** Returns whether {@code --json} was given. */
-    protected final boolean json() {
-        return output.json();
     }
 
     /**
@@ -238,7 +217,7 @@ public abstract class ClientCommand implements Callable<Integer> {
      * @throws CommandException USAGE if the name is invalid
      */
     protected final String requireName(final String name) {
-        return NameArgument.check(name, terminal);
+        return NameArgument.check(name, terminal());
     }
 
     /**
@@ -261,7 +240,7 @@ public abstract class ClientCommand implements Callable<Integer> {
      * @throws CommandException USAGE if it is missing or invalid
      */
     protected final Grant ticketOrEnvironment(final String given) {
-        final String ticket = given != null ? given : terminal.environment().get(TICKET_VARIABLE);
+        final String ticket = given != null ? given : terminal().environment().get(TICKET_VARIABLE);
         if (ticket == null) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -275,7 +254,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     /** Returns the configured seal key file, or else the data directory's. The file may be missing. */
     protected final SealKeyFile keyFile() {
         return SealKeyFile.configured(configuration)
-                .orElseGet(() -> new SealKeyFile(DataDirectory.sealKey(options.directory(terminal))));
+                .orElseGet(() -> new SealKeyFile(DataDirectory.sealKey(options.directory(terminal()))));
     }
 
     /** Returns whether there is a gateway. One that is discovered counts once the command has connected. */
@@ -302,7 +281,7 @@ public abstract class ClientCommand implements Callable<Integer> {
      */
     protected final CommandException unreachable(final String details) {
         Hosts.check(configuration);
-        return ClientErrors.unreachable(details, options.directory(terminal));
+        return ClientErrors.unreachable(details, options.directory(terminal()));
     }
 
     /** Returns the issuer of a {@code --token} that has no {@code --issuer}. */
@@ -322,10 +301,11 @@ public abstract class ClientCommand implements Callable<Integer> {
                         && refusedLogin.refusal() == LoginRefusal.WRONG_CREDENTIALS
                 || failure instanceof RefusedException refused && refused.verdict() == Verdict.WRONG_CREDENTIALS;
         if (isLogin && configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED)) {
-            terminal.printNotice(
-                    "check the login file first. client.signature.required=true: if the credentials are right, the server did not sign the"
-                            + " login; it may be an older release, have no credentials file, or be an impostor."
-                            + " Discovered gateways require a signature unless the URL has signature=optional");
+            terminal()
+                    .printNotice(
+                            "check the login file first. client.signature.required=true: if the credentials are right, the server did not sign the"
+                                    + " login; it may be an older release, have no credentials file, or be an impostor."
+                                    + " Discovered gateways require a signature unless the URL has signature=optional");
         }
     }
 
@@ -385,7 +365,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         }
         if (!known) {
             final Optional<String> denial =
-                    FileAccess.denial(DataDirectory.endpointsFile(options.directory(terminal)), AccessMode.READ);
+                    FileAccess.denial(DataDirectory.endpointsFile(options.directory(terminal())), AccessMode.READ);
             if (denial.isPresent()) {
                 throw new CommandException(
                         ExitCode.NOT_REACHABLE,
@@ -394,12 +374,12 @@ public abstract class ClientCommand implements Callable<Integer> {
             }
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,
-                    "Fencegate is not running in dir=" + options.directory(terminal)
+                    "Fencegate is not running in dir=" + options.directory(terminal())
                             + "; start it with: fencegate up, or select a running system with --url, --dir, --config or "
                             + (target != Target.GATEWAY
                                     ? "--sequencer"
                                     : "--gateway (aeron:ipc also needs --aeron-dir)")
-                            + (options.isUrlVariableIgnored(terminal)
+                            + (options.isUrlVariableIgnored(terminal())
                                     ? "; to use FENCEGATE_URL, leave out --dir"
                                     : ""));
         }

@@ -86,12 +86,8 @@ public final class LimitsCommand extends ClientCommand {
 
     private void printLimits(final SequencerLimits limits) {
         final ObjectNode json = Json.object().put("revision", limits.revision());
-        final StringBuilder text = new StringBuilder("revision=").append(limits.revision());
-        limits.values().forEach((limit, value) -> {
-            json.put(limit.label(), value);
-            text.append(' ').append(limit.label()).append('=').append(value);
-        });
-        print(json, text.toString());
+        limits.values().forEach((limit, value) -> json.put(limit.label(), value));
+        print(json);
     }
 
     private static LeaseLimit limit(final String label) {

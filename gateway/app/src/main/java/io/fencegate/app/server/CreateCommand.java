@@ -1,18 +1,16 @@
 package io.fencegate.app.server;
 
 import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.ConfiguredCommand;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.init.HostBootstrap;
 import io.fencegate.assembly.role.Creation;
-import io.fencegate.codecs.text.NameText;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -33,14 +31,7 @@ import picocli.CommandLine.Mixin;
             "Exit codes: 0 the cluster may form; 1 this host already belongs to a cluster; 2 invalid usage or"
                     + " configuration, this is not the first host, or an unusable directory."
         })
-public final class CreateCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Mixin
-    private ConfigurationOptions options;
+public final class CreateCommand extends ConfiguredCommand {
 
     @Mixin
     private ClusterOptions cluster;
@@ -49,19 +40,20 @@ public final class CreateCommand implements Callable<Integer> {
     private OwnHost host;
 
     public CreateCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
-    public Integer call() {
-        return options.run(terminal, output.json(), cluster.flags(), this::execute);
+    protected Map<String, String> flags() {
+        return cluster.flags();
     }
 
-    private int execute(final Configuration configuration) {
-        final Path directory = options.directory(terminal);
+    @Override
+    protected int execute(final Configuration configuration) {
+        final Path directory = directory();
         if (configuration.get(Settings.CLUSTER_MEMBERS).isEmpty()) {
             new Creation(directory).request();
-        } else if (host.index(configuration, terminal) == 0) {
+        } else if (host.index(configuration, terminal()) == 0) {
             new HostBootstrap(configuration, directory, 0).request();
         } else {
             throw new CommandException(
@@ -69,11 +61,8 @@ public final class CreateCommand implements Callable<Integer> {
                     "a cluster is created on its first host: run this command on "
                             + configuration.get(Settings.SEQUENCER_MEMBERS).get(0));
         }
-        terminal.print(
-                output.json()
-                        ? Json.text(Json.object().put("state", "REQUESTED").put("dir", directory.toString()))
-                        : NameText.printable("REQUESTED dir=" + directory));
-        terminal.printNotice("the cluster forms once all its servers run, the first of them with this directory");
+        print(Json.object().put("state", "REQUESTED").put("dir", directory.toString()));
+        terminal().printNotice("the cluster forms once all its servers run, the first of them with this directory");
         return ExitCode.DONE.code();
     }
 }

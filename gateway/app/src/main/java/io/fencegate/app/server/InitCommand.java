@@ -1,9 +1,9 @@
 package io.fencegate.app.server;
 
 import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.ConfiguredCommand;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.NodeChoice;
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.lifecycle.DiskGuard;
 import io.fencegate.app.lifecycle.TerminalListener;
 import io.fencegate.app.output.Json;
@@ -13,13 +13,10 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.init.Preparation;
 import io.fencegate.assembly.registry.Site;
-import io.fencegate.codecs.text.NameText;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
@@ -48,14 +45,7 @@ import tools.jackson.databind.node.ObjectNode;
                     + " gateway, or the login lacks rights); 2 invalid usage or configuration, or an unusable directory;"
                     + " 3 the sequencer is unreachable or too old; 4 with --floor, the journal is damaged."
         })
-public final class InitCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Mixin
-    private ConfigurationOptions options;
+public final class InitCommand extends ConfiguredCommand {
 
     @Option(
             names = "--node",
@@ -87,21 +77,17 @@ public final class InitCommand implements Callable<Integer> {
     private String waitText;
 
     public InitCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
-    public Integer call() {
-        return options.run(terminal, output.json(), Map.of(), this::execute);
-    }
-
-    private int execute(final Configuration configuration) {
-        ConfigurationOptions.warnAboutVariables(configuration, terminal);
+    protected int execute(final Configuration configuration) {
+        ConfigurationOptions.warnAboutVariables(configuration, terminal());
         final Duration wait = Durations.read("--wait", waitText, 1);
         final OptionalInt index = node == null
                 ? OptionalInt.empty()
-                : OptionalInt.of(node.index(configuration, Settings.GATEWAY_MEMBERS, terminal));
-        final Site site = new Site(configuration, options.directory(terminal), index).requireValid();
+                : OptionalInt.of(node.index(configuration, Settings.GATEWAY_MEMBERS, terminal()));
+        final Site site = new Site(configuration, directory(), index).requireValid();
         index.ifPresent(member -> awaitSpace(site, member));
         print(
                 site,
@@ -111,7 +97,7 @@ public final class InitCommand implements Callable<Integer> {
                         replaces,
                         wait,
                         checkWait.duration(),
-                        new TerminalListener(terminal)));
+                        new TerminalListener(terminal())));
         return ExitCode.DONE.code();
     }
 
@@ -120,24 +106,15 @@ public final class InitCommand implements Callable<Integer> {
         new DiskGuard(List.of(DataDisks.beforeMember(site.directory(), member)))
                 .awaitSpace(
                         pauseMs -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs)),
-                        terminal::printNotice);
+                        terminal()::printNotice);
     }
 
     private void print(final Site site, final Preparation.Result result) {
         final ObjectNode json = Json.object()
                 .put("state", result.state().name())
                 .put("partition", site.partition().toString());
-        final StringBuilder text = new StringBuilder(result.state() + " partition=" + site.partition());
-        result.journalId().ifPresent(id -> {
-            json.put("journalId", HexFormat.of().toHexDigits(id));
-            text.append(" journalId=").append(HexFormat.of().toHexDigits(id));
-        });
-        json.put("registered", result.isRegistered())
-                .put("journal", site.journal().toString());
-        text.append(" registered=")
-                .append(result.isRegistered())
-                .append(" journal=")
-                .append(site.journal());
-        terminal.print(output.json() ? Json.text(json) : NameText.printable(text.toString()));
+        result.journalId().ifPresent(id -> json.put("journalId", HexFormat.of().toHexDigits(id)));
+        print(json.put("registered", result.isRegistered())
+                .put("journal", site.journal().toString()));
     }
 }

@@ -107,19 +107,11 @@ public final class KeygenCommand extends ClientCommand {
                     Json.object().put("verdict", "KEY_IN_USE").put("fingerprint", Formats.fingerprint(retired)));
         }
         keys.retire(retired);
-        progress().close();
         return printKey(retired);
     }
 
     private int printKey(final long key) {
-        final String fingerprint = Formats.fingerprint(key);
-        terminal()
-                .print(
-                        json()
-                                ? Json.text(Json.object()
-                                        .put("file", file.toString())
-                                        .put("fingerprint", fingerprint))
-                                : "file=" + file + " fingerprint=" + fingerprint);
+        print(Json.object().put("file", file.toString()).put("fingerprint", Formats.fingerprint(key)));
         return ExitCode.DONE.code();
     }
 }

@@ -1,7 +1,7 @@
 package io.fencegate.app.server;
 
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.PrintingCommand;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.ClusterSecret;
@@ -10,13 +10,10 @@ import io.fencegate.assembly.secret.NewLogin;
 import io.fencegate.assembly.secret.PrivateFile;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.codecs.internal.FileTree;
-import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ObjectNode;
@@ -37,13 +34,8 @@ import tools.jackson.databind.node.ObjectNode;
             "",
             "Exit codes: 0 success; 2 invalid usage, or a file already exists or cannot be written."
         })
-public final class SecretCommand implements Callable<Integer> {
+public final class SecretCommand extends PrintingCommand {
     private static final String CLIENT = "app";
-
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
 
     @Parameters(paramLabel = "FILE", description = "Secret file to create.")
     private Path file;
@@ -55,7 +47,7 @@ public final class SecretCommand implements Callable<Integer> {
     private Path client;
 
     public SecretCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
@@ -72,10 +64,7 @@ public final class SecretCommand implements Callable<Integer> {
             createClient(login);
             json.put("client", client.toString());
         }
-        terminal.print(
-                output.json()
-                        ? Json.text(json)
-                        : NameText.printable("file=" + file + (client == null ? "" : " client=" + client)));
+        print(json);
         return ExitCode.DONE.code();
     }
 

@@ -3,7 +3,7 @@ package io.fencegate.app.stat;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.PrintingCommand;
 import io.fencegate.app.lifecycle.ShutdownSignal;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.OutputClosedException;
@@ -15,7 +15,6 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -44,15 +43,10 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 success; 2 invalid usage, or the counters cannot be read;"
                     + " 3 no matching server is running on this host."
         })
-public final class StatCommand implements Callable<Integer> {
+public final class StatCommand extends PrintingCommand {
     private static final String ROW = "%-16s  %-40s  %24s";
     private static final Pattern ADDRESS = Pattern.compile("(?:(.+):)?(\\d{1,5})");
     private static final int PORT_MAX = 65_535;
-
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
 
     @Mixin
     private ConfigurationOptions options;
@@ -83,17 +77,17 @@ public final class StatCommand implements Callable<Integer> {
     private String metrics;
 
     public StatCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
     public Integer call() {
-        if (metrics != null && (interval != null || output.json() || options.printOnly())) {
+        if (metrics != null && (interval != null || json() || options.printOnly())) {
             throw new CommandException(
                     ExitCode.USAGE, "--metrics cannot be combined with --watch, --json or --print-config");
         }
-        return options.run(terminal, output.json(), options.readLocal(terminal), configuration -> {
-            final HealthCheck servers = HealthCheck.of(configuration, options.directory(terminal), role);
+        return options.run(terminal(), json(), options.readLocal(terminal()), configuration -> {
+            final HealthCheck servers = HealthCheck.of(configuration, options.directory(terminal()), role);
             if (metrics != null) {
                 serve(servers, address(metrics));
             } else if (interval != null) {
@@ -108,8 +102,9 @@ public final class StatCommand implements Callable<Integer> {
     private void serve(final HealthCheck servers, final InetSocketAddress address) {
         try (ShutdownSignal shutdown = ShutdownSignal.install();
                 MetricsServer server = MetricsServer.start(address, servers)) {
-            terminal.printNotice(
-                    "serving metrics: http://" + address.getHostString() + ":" + server.port() + "/metrics");
+            terminal()
+                    .printNotice(
+                            "serving metrics: http://" + address.getHostString() + ":" + server.port() + "/metrics");
             shutdown.await();
         } catch (final IOException unusable) {
             throw new CommandException(
@@ -145,18 +140,18 @@ public final class StatCommand implements Callable<Integer> {
         if (stats.isEmpty()) {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,
-                    "no matching server is running on this host: dir=" + options.directory(terminal)
+                    "no matching server is running on this host: dir=" + options.directory(terminal())
                             + "; start one with: fencegate up, or select a running system with --dir or --config");
         }
         final String time = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
-        if (output.json()) {
-            stats.forEach(found -> terminal.print(Json.text(found.json().put("time", time))));
+        if (json()) {
+            stats.forEach(found -> terminal().print(Json.text(found.json().put("time", time))));
             return;
         }
-        terminal.print(terminal.screen().out(TextStyle.BOLD, String.format(ROW, "ROLE", "COUNTER", "VALUE")));
+        terminal().print(terminal().screen().out(TextStyle.BOLD, String.format(ROW, "ROLE", "COUNTER", "VALUE")));
         for (final ServerStats found : stats) {
             final String who = (found.role() + " " + found.name()).strip();
-            found.lines(zeros).forEach((counter, value) -> terminal.print(String.format(ROW, who, counter, value)));
+            found.lines(zeros).forEach((counter, value) -> terminal().print(String.format(ROW, who, counter, value)));
         }
     }
 }

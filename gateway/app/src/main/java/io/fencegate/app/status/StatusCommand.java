@@ -3,7 +3,7 @@ package io.fencegate.app.status;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.PrintingCommand;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.ClientOptions;
 import io.fencegate.app.stat.ReportFields;
@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,13 +48,8 @@ import picocli.CommandLine.Option;
                     + " or a refused login;"
                     + " 3 the sequencer or a partition does not serve, or cannot be reached; with --local, a server is not ready, or there is none."
         })
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends PrintingCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
 
     @Mixin
     private ClientOptions options;
@@ -68,7 +62,7 @@ public final class StatusCommand implements Callable<Integer> {
     private String localRole;
 
     public StatusCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
@@ -77,12 +71,12 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private int checkHost() {
-        final Configuration configuration = options.readLocal(terminal);
+        final Configuration configuration = options.readLocal(terminal());
         if (options.printOnly()) {
-            ConfigurationOptions.print(configuration, terminal, output.json());
+            ConfigurationOptions.print(configuration, terminal(), json());
             return ExitCode.DONE.code();
         }
-        final Path directory = options.directory(terminal);
+        final Path directory = options.directory(terminal());
         final List<Server> servers =
                 ReportFields.ofDirectory(configuration, directory, localRole.isEmpty() ? null : localRole).stream()
                         .map(Server::local)
@@ -93,16 +87,16 @@ public final class StatusCommand implements Callable<Integer> {
                     "no matching server runs or has files here: dir=" + directory
                             + "; select a system with --dir or --config");
         }
-        new StatusPrinter(new Assessment(servers), terminal).printLocal(output.json());
+        new StatusPrinter(new Assessment(servers), terminal()).printLocal(json());
         return (servers.stream().allMatch(Server::reportsReady) ? ExitCode.DONE : ExitCode.NOT_REACHABLE).code();
     }
 
     private int checkDeployment() {
-        final Configuration given = options.read(terminal);
+        final Configuration given = options.read(terminal());
         final Optional<ProxyAddresses> proxies = options.proxies(given);
         final Configuration configuration = proxies.isPresent() ? given : ClientSettings.withMembersAsEndpoints(given);
         if (options.printOnly()) {
-            ConfigurationOptions.print(configuration, terminal, output.json());
+            ConfigurationOptions.print(configuration, terminal(), json());
             return ExitCode.DONE.code();
         }
         final Assessment assessment = new Assessment(
@@ -111,8 +105,8 @@ public final class StatusCommand implements Callable<Integer> {
                         .or(() -> configuration
                                 .get(Settings.CLIENT_CREDENTIALS_FILE)
                                 .flatMap(ClusterSecret::read)));
-        final StatusPrinter printer = new StatusPrinter(assessment, terminal);
-        if (output.json()) {
+        final StatusPrinter printer = new StatusPrinter(assessment, terminal());
+        if (json()) {
             printer.printJson();
         } else {
             printer.printTable();
@@ -135,7 +129,7 @@ public final class StatusCommand implements Callable<Integer> {
         final ProxySurvey survey = new ProxySurvey(proxies, options.readLogin(configuration), timeoutOf(configuration));
         try {
             final List<Server> servers = survey.run();
-            survey.problems().forEach(problem -> terminal.printNotice("no status from the proxy " + problem));
+            survey.problems().forEach(problem -> terminal().printNotice("no status from the proxy " + problem));
             return servers;
         } catch (final IllegalArgumentException unusable) {
             throw new CommandException(ExitCode.USAGE, unusable.getMessage());
@@ -149,7 +143,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (nodes.isEmpty() && !channel.contains("aeron:udp")) {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,
-                    "no server with a network address is running in dir=" + options.directory(terminal)
+                    "no server with a network address is running in dir=" + options.directory(terminal())
                             + "; pass --url fencegate://HOSTS, or --local on the server's host");
         }
         try {

@@ -3,28 +3,22 @@ package io.fencegate.app.timeline;
 import io.fencegate.app.audit.TimeOptions;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.journal.BackupChoice;
-import io.fencegate.app.journal.JournalLocation;
+import io.fencegate.app.journal.JournalDirectoryCommand;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.report.FailureText;
 import io.fencegate.journal.JournalReader;
-import io.fencegate.journal.JournalTrimmedException;
 import io.fencegate.journal.Replay;
 import io.fencegate.journal.TimeSearch.Positions;
-import io.fencegate.journal.recovery.JournalCorruptException;
-import io.fencegate.journal.recovery.JournalForeignException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,19 +40,11 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 success; 1 retention removed records meanwhile; 2 invalid usage, no journal, nothing to"
                     + " draw, or FILE cannot be written; 4 the journal is damaged."
         })
-public final class TimelineCommand implements Callable<Integer> {
+public final class TimelineCommand extends JournalDirectoryCommand {
     private static final int POLL_LIMIT = 4096;
-
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
 
     @Mixin
     private TimeOptions times;
-
-    @Mixin
-    private JournalLocation location;
 
     @Option(
             names = "--out",
@@ -71,15 +57,11 @@ public final class TimelineCommand implements Callable<Integer> {
     private String resource;
 
     public TimelineCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
-    public Integer call() {
-        return location.run(terminal, output.json(), this::execute);
-    }
-
-    private int execute() {
+    protected int execute(final Path directory) {
         final String name = file.toString().toLowerCase(Locale.ROOT);
         final boolean isSvg = name.endsWith(".svg");
         if (!isSvg && !name.endsWith(".html")) {
@@ -90,7 +72,7 @@ public final class TimelineCommand implements Callable<Integer> {
         }
         times.parse();
         final Timeline timeline = isSvg ? SvgTimeline.newTimeline() : HtmlTimeline.newTimeline();
-        read(timeline);
+        read(directory, timeline);
         final int holders = timeline.usedLanes().size();
         if (holders == 0) {
             throw new CommandException(
@@ -102,29 +84,28 @@ public final class TimelineCommand implements Callable<Integer> {
         }
         write(timeline, isSvg);
         final long refusals = Timeline.count(timeline.refusals);
-        terminal.print(
-                output.json()
-                        ? Json.text(Json.object()
-                                .put("file", file.toString())
-                                .put("records", timeline.records)
-                                .put("holders", holders)
-                                .put("refusals", refusals)
-                                .put("complete", timeline.warning().isEmpty())
-                                .put("positionFirst", timeline.positionFirst))
-                        : "DRAWN file=" + file + " records=" + timeline.records + " holders=" + holders + " refusals="
-                                + refusals);
+        print(
+                Json.object()
+                        .put("file", file.toString())
+                        .put("records", timeline.records)
+                        .put("holders", holders)
+                        .put("refusals", refusals)
+                        .put("complete", timeline.warning().isEmpty())
+                        .put("positionFirst", timeline.positionFirst),
+                "DRAWN file=" + file + " records=" + timeline.records + " holders=" + holders + " refusals="
+                        + refusals);
         return ExitCode.DONE.code();
     }
 
-    private void read(final Timeline timeline) {
-        final Progress progress = Progress.start(terminal, "reading the journal: dir=" + location.directory());
+    private void read(final Path directory, final Timeline timeline) {
+        final Progress progress = Progress.start(terminal(), "reading the journal: dir=" + directory);
         try {
-            final BackupChoice choice = BackupChoice.of(location.directory(), terminal);
-            final List<History.Part> parts = History.of(choice, terminal);
-            timeline.isDamaged = choice.warnIfDamaged(terminal);
+            final BackupChoice choice = BackupChoice.of(directory, terminal());
+            final List<History.Part> parts = History.of(choice, terminal());
+            timeline.isDamaged = choice.warnIfDamaged(terminal());
             timeline.positionFirst = parts.get(0).first();
             if (timeline.positionFirst > 1) {
-                terminal.printNotice("retention removed earlier records: positionFirst=" + timeline.positionFirst);
+                terminal().printNotice("retention removed earlier records: positionFirst=" + timeline.positionFirst);
             }
             final TimelineBuilder builder = new TimelineBuilder(timeline, times, parts);
             for (final History.Part part : parts) {
@@ -134,14 +115,6 @@ public final class TimelineCommand implements Callable<Integer> {
                         .ifPresent(positions -> read(part.journal(), positions, builder));
             }
             builder.finish();
-        } catch (final JournalForeignException invalid) {
-            throw new CommandException(ExitCode.USAGE, invalid.getMessage());
-        } catch (final UncheckedIOException failed) {
-            throw new CommandException(ExitCode.USAGE, FailureText.reason(failed));
-        } catch (final JournalTrimmedException trimmed) {
-            throw new CommandException(ExitCode.REFUSED, trimmed.getMessage() + "; run the command again");
-        } catch (final JournalCorruptException corrupt) {
-            throw new CommandException(ExitCode.VIOLATION, corrupt.getMessage() + "; see: fencegate audit --verify");
         } finally {
             progress.close();
         }

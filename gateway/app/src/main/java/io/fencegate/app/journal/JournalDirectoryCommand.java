@@ -3,20 +3,20 @@ package io.fencegate.app.journal;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.PrintingCommand;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Settings;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.function.IntSupplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** Internal: the arguments that say where a journal is: a directory, or a server's {@code --dir} and settings. */
-public final class JournalLocation {
-    @Spec(Spec.Target.MIXEE)
+/** Internal: the base of commands for the journal in a directory, or in a server's {@code --dir} and settings. */
+public abstract class JournalDirectoryCommand extends PrintingCommand {
+    @Spec
     private CommandSpec command;
 
     @Parameters(
@@ -30,27 +30,37 @@ public final class JournalLocation {
     @Mixin
     private ConfigurationOptions options;
 
-    private Path directory;
+    protected JournalDirectoryCommand(final Terminal terminal) {
+        super(terminal);
+    }
 
-    /** Finds the directory and runs a command, or only prints the settings. Returns the exit code. */
-    public int run(final Terminal terminal, final boolean json, final IntSupplier action) {
+    @Override
+    public final Integer call() {
         final ParseResult parsed = command.commandLine().getParseResult();
         if (given != null && !options.printOnly()) {
-            directory = given;
-            return action.getAsInt();
+            return run(given);
         }
         // An unset shell variable in place of DIR must not select the default directory.
         if (!options.printOnly() && !parsed.hasMatchedOption("--dir") && !parsed.hasMatchedOption("--config")) {
             throw new CommandException(ExitCode.USAGE, "name the journal: pass DIR, or the server's --dir or --config");
         }
-        return options.run(terminal, json, Map.of(), settings -> {
-            directory = settings.get(Settings.JOURNAL_DIRECTORY).orElseGet(() -> options.directory(terminal));
-            return action.getAsInt();
-        });
+        return options.run(
+                terminal(),
+                json(),
+                Map.of(),
+                settings ->
+                        run(settings.get(Settings.JOURNAL_DIRECTORY).orElseGet(() -> options.directory(terminal()))));
     }
 
-    /** Returns the directory, during {@link #run}. */
-    public Path directory() {
-        return directory;
+    /** Does the command's work, and returns the exit code. It may throw the journal's exceptions. */
+    protected abstract int execute(Path directory);
+
+    /** Returns what an error says about the state that a failure leaves. */
+    protected String outcomeOfFailure() {
+        return "nothing was changed";
+    }
+
+    private int run(final Path directory) {
+        return JournalErrors.explained(directory, outcomeOfFailure(), () -> execute(directory));
     }
 }
