@@ -173,6 +173,33 @@ class RecoveryAdviceTest {
 
     @Test
     @Tag("full")
+    void restoreStartsANewClusterOfMembersBesideTheSequencer() throws Exception {
+        startSequencer();
+        configureMembers();
+        final List<Spawned> members = startMembers();
+        final String old = acquireAndWrite("s");
+        run(0, "m0", "backup " + path("m0") + " " + path("backups"));
+        final String later = acquireAndWrite("s");
+        assertTrue(run(1, "new", "restore " + path("backups")).err().contains("IN_USE"));
+        stopAll(members);
+
+        run(0, "m1", "restore " + path("backups") + " --node 1");
+        shell("rm -r m0/gateway m2/gateway");
+        final List<Spawned> restored = startMembers();
+        assertStale("s", old);
+        assertStale("s", later);
+        final String newest = acquireAndWrite("s");
+        stopAll(restored);
+
+        assertTrue(run(0, "m2", "restore " + path("m2") + " --node 2").out().contains("complete=false"));
+        shell("rm -r m0/gateway m1/gateway");
+        startMembers();
+        assertStale("s", newest);
+        acquireAndWrite("s");
+    }
+
+    @Test
+    @Tag("full")
     void aFounderReturnsAfterNewMembersHaveReportedToARebuiltSequencer() throws Exception {
         final Spawned lost = startSequencer();
         configureMembers();
