@@ -10,6 +10,7 @@ import io.fencegate.assembly.driver.DriverFiles;
 import io.fencegate.assembly.driver.Drivers;
 import io.fencegate.assembly.init.StartChecks;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.registry.RuleFollower;
 import io.fencegate.assembly.registry.SequencerRegistry;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
@@ -85,7 +86,7 @@ public final class Deployment {
         // 1. Validate the cores, and find the seal keys and logins.
         final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
         final SealKey.Source keys = sequencerKeys();
-        final LoginConfig admission = Admissions.ofSequencer(configuration, listener);
+        final LoginConfig admission = Admissions.ofSequencer(configuration, components);
 
         // 2. Start the nodes, each with its own media driver.
         final String ingress;
@@ -228,7 +229,7 @@ public final class Deployment {
 
     /** Starts the sequencer of {@code up}, and returns its ingress endpoints. */
     private String launchOwnSequencer(final SealKeyFile keys, final Floor floor, final String aeronDirectory) {
-        final LoginConfig admission = Admissions.ofSequencer(configuration, listener);
+        final LoginConfig admission = Admissions.ofSequencer(configuration, components);
         final Path state = DataDirectory.sequencer(directory);
         final Creation creation = new Creation(directory);
         if (floor.equals(Floor.NOTHING_LOST)) {
@@ -254,6 +255,7 @@ public final class Deployment {
         if (checkWait.isEmpty()) {
             checks.awaitSequencer(configuration, directory, member, components::checkDuringStartUp);
         }
+        RuleFollower.start(configuration, components);
         return checks;
     }
 

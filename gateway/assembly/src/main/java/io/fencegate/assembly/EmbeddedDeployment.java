@@ -26,6 +26,7 @@ import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
+import io.fencegate.core.login.RuleRelay;
 import io.fencegate.journal.Floor;
 import io.fencegate.replica.MemberConfig;
 import io.fencegate.sequencer.SequencerConfig;
@@ -84,7 +85,7 @@ public final class EmbeddedDeployment implements AutoCloseable {
             final int gatewayCount,
             final IssuerRule issuer,
             final Credentials credentials) {
-        this.credentials = credentials;
+        this.credentials = nodeCount == 0 ? credentials : new RuleRelay().ofSequencer(credentials, Principal.ANONYMOUS);
         this.directory = directory;
         aeronDirectory = directory.resolve("aeron");
         final Configuration configuration = EmbeddedSettings.of(issuer);

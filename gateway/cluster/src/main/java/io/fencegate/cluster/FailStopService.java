@@ -169,8 +169,7 @@ public final class FailStopService implements ClusteredService {
     }
 
     private void recordOpen(final ClientSession session) {
-        final SessionPrincipal logged = SessionPrincipal.decode(session.encodedPrincipal());
-        progress.principals().put(session.id(), logged.principal());
+        progress.principals().put(session.id(), SessionPrincipal.decode(session.encodedPrincipal()));
     }
 
     private AgentTerminationException stopped(final String callback, final Throwable cause) {

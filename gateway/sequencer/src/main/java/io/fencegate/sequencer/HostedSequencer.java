@@ -10,8 +10,8 @@ import io.fencegate.cluster.aeron.ConsensusSessions;
 import io.fencegate.cluster.aeron.SessionBindings;
 import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
 import io.fencegate.cluster.login.LoginAuthenticator;
-import io.fencegate.cluster.login.RemovedPrincipals;
 import io.fencegate.cluster.login.SessionLimit;
+import io.fencegate.cluster.login.WithdrawnLogins;
 import io.fencegate.cluster.maintenance.ServiceProgress;
 import io.fencegate.cluster.quorum.Confirmations;
 import io.fencegate.cluster.quorum.ConfirmedService;
@@ -23,6 +23,7 @@ import io.fencegate.sequencer.bootstrap.BootstrapTracker;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.bootstrap.LeaseSettings;
 import io.fencegate.sequencer.counters.CounterMirror;
+import io.fencegate.sequencer.counters.RuleReporter;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.service.Retirement;
 import io.fencegate.sequencer.service.SequencerService;
@@ -122,8 +123,10 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
 
     private LongConsumer guard(final ConsensusSessions sessions) {
         final Credentials credentials = config.login().credentials();
+        final RuleReporter rules = counters.rules();
         return new SessionBindings(sessions, node::wakeDriver)
-                .andThen(new RemovedPrincipals(sessions, progress().principals(), credentials));
+                .andThen(nowMs -> rules.startAt(sessions.committedPosition(), progress(), credentials))
+                .andThen(new WithdrawnLogins(sessions, progress().principals(), credentials));
     }
 
     @Override

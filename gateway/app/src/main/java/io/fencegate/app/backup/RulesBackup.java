@@ -72,6 +72,7 @@ final class RulesBackup {
         return new SequencerRules(
                         before.savedAt(),
                         (isAccessLost ? before : now).access(),
+                        (isAccessLost ? before : now).hasReadRight(),
                         (areLimitsLost ? before : now).limits())
                 .lines();
     }

@@ -174,7 +174,7 @@ final class HostNodes implements AutoCloseable {
         // 2. Start the sequencer node. A new cluster forms only if the operator has asked for it on the first host.
         final HostBootstrap bootstrap = new HostBootstrap(settings, directory, node);
         final Optional<SealKeyFile> keys = SealKeyFile.configured(settings);
-        final LoginConfig admission = Admissions.ofSequencer(settings, setup.listener());
+        final LoginConfig admission = Admissions.ofSequencer(settings, components);
         sequencer = Sequencers.startNode(
                 OwnAddress.awaitOfNode(settings, Settings.SEQUENCER_MEMBERS, node, components),
                 node,

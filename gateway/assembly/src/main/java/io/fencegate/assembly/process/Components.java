@@ -1,6 +1,7 @@
 package io.fencegate.assembly.process;
 
 import io.fencegate.assembly.report.AssemblyListener;
+import io.fencegate.core.login.RuleRelay;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ public final class Components implements AutoCloseable {
     private final Set<Path> counters = ConcurrentHashMap.newKeySet();
     private final List<BooleanSupplier> areRunning = new CopyOnWriteArrayList<>();
     private final List<Components> nested = new CopyOnWriteArrayList<>();
+    private final RuleRelay rules = new RuleRelay();
     private final BooleanSupplier isShutdownRequested;
     private final AssemblyListener listener;
     private volatile boolean isStopRequested;
@@ -55,6 +57,11 @@ public final class Components implements AutoCloseable {
     /** Returns the listener to which the components report. */
     public AssemblyListener listener() {
         return listener;
+    }
+
+    /** Returns what passes the access rules to this set's gateways. */
+    public RuleRelay rules() {
+        return rules;
     }
 
     /**

@@ -99,6 +99,7 @@ public final class RestoreInfoWriter implements AutoCloseable {
         return new SequencerRules(
                         clock.instant().truncatedTo(ChronoUnit.SECONDS),
                         new AccessRules(now.accessRevision(), now.rules()),
+                        now.hasReadRight(),
                         now.limitsRevision() == 0 ? Map.of() : LeaseLimit.all(now.limits()::valueOf))
                 .lines();
     }

@@ -66,7 +66,7 @@ public final class RulesChange {
      */
     public Result apply(final SequencerRules saved, final boolean mayResume) {
         final AccessPlan plan =
-                new AccessPlan(saved.access().rules(), client.access().rules(), principal);
+                new AccessPlan(saved.rulesFor(client), client.access().rules(), principal);
         final Outcome access = restoreAccess(plan, mayResume);
         return new Result(access, restoreLimits(saved.limits()));
     }

@@ -23,16 +23,25 @@ import java.util.Map;
  *
  * @param savedAt when it was read from the sequencer
  * @param access the access rules and their revision
+ * @param hasReadRight whether they are from feature level 8 or higher, if that makes a difference
  * @param limits empty if they were never changed
  */
-public record SequencerRules(Instant savedAt, AccessRules access, Map<LeaseLimit, Long> limits) {
+public record SequencerRules(Instant savedAt, AccessRules access, boolean hasReadRight, Map<LeaseLimit, Long> limits) {
+    /** Marks rules that {@link AccessRule#upgraded} must not change. Only a manifest that needs it has it. */
+    private static final String READ_RIGHT = "readRight";
+
     /** Reads the rules from a sequencer, which needs the right {@code operate}. */
     public static SequencerRules read(final FencegateClient client) {
         final AccessRules access = client.access().rules();
+        // The rise of the level changes the revision, if it changes a rule.
+        final boolean hasReadRight = isChangedByUpgrade(access)
+                && client.access().hasReadRight()
+                && client.access().revision() == access.revision();
         final SequencerLimits limits = client.limits().now();
         return new SequencerRules(
                 Instant.now().truncatedTo(ChronoUnit.SECONDS),
                 access,
+                hasReadRight,
                 limits.revision() == 0 ? Map.of() : limits.values());
     }
 
@@ -46,12 +55,14 @@ public record SequencerRules(Instant savedAt, AccessRules access, Map<LeaseLimit
         final Map<LeaseLimit, Long> limits = new EnumMap<>(LeaseLimit.class);
         Instant savedAt = Instant.EPOCH;
         long revision = 0;
+        boolean hasReadRight = false;
         for (final String line : lines) {
             final String[] words = line.split(" ", -1);
             try {
                 switch (words[0] + "/" + words.length) {
                     case "savedAt/2" -> savedAt = Instant.parse(words[1]);
                     case "accessRevision/2" -> revision = Long.parseLong(words[1]);
+                    case READ_RIGHT + "/1" -> hasReadRight = true;
                     case "limit/3" -> limits.put(limitOf(words[1]), Long.parseLong(words[2]));
                     case "access/4" -> access.add(ruleOf(words));
                     default -> throw new IllegalArgumentException("unknown entry");
@@ -61,7 +72,7 @@ public record SequencerRules(Instant savedAt, AccessRules access, Map<LeaseLimit
                         "the manifest has an entry that is invalid or of a newer release: sequencer " + line, invalid);
             }
         }
-        return new SequencerRules(savedAt, new AccessRules(revision, access), limits);
+        return new SequencerRules(savedAt, new AccessRules(revision, access), hasReadRight, limits);
     }
 
     /** Returns whether a sequencer's rules are as in a new one: none, or the one that {@code sequencer.operator} creates. */
@@ -78,12 +89,26 @@ public record SequencerRules(Instant savedAt, AccessRules access, Map<LeaseLimit
     public List<String> lines() {
         final List<String> lines =
                 new ArrayList<>(List.of("savedAt " + savedAt, "accessRevision " + access.revision()));
+        if (hasReadRight && isChangedByUpgrade(access)) {
+            lines.add(READ_RIGHT);
+        }
         limits.forEach((limit, value) -> lines.add("limit " + limit.label() + " " + value));
         for (final AccessRule rule : access.rules()) {
             lines.add("access " + rule.principal() + " " + rule.rights() + " prefix="
                     + URLEncoder.encode(rule.prefix(), StandardCharsets.UTF_8));
         }
         return lines;
+    }
+
+    /** Returns the access rules to give a sequencer, converted if it has a higher feature level than they had. */
+    List<AccessRule> rulesFor(final FencegateClient client) {
+        return !hasReadRight && isChangedByUpgrade(access) && client.access().hasReadRight()
+                ? access.rules().stream().map(AccessRule::upgraded).toList()
+                : access.rules();
+    }
+
+    private static boolean isChangedByUpgrade(final AccessRules access) {
+        return access.rules().stream().anyMatch(rule -> !rule.upgraded().equals(rule));
     }
 
     private static LeaseLimit limitOf(final String label) {

@@ -147,7 +147,7 @@ public final class GatewayMembers {
                 ids.stream().map(id -> memory.gatewayMember(directory, id)).toList());
         for (final int id : ids) {
             final Path aeronDirectory = memory.gatewayMember(directory, id);
-            final Credentials credentials = Admissions.ofGateway(configuration, listener);
+            final Credentials credentials = Admissions.ofGateway(configuration, components);
             final GatewayConfig gateway = Gateways.config(
                             checks.withSequencer(configuration), directory, aeronDirectory.toString(), source)
                     .withCredentials(credentials);

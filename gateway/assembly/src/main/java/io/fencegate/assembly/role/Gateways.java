@@ -91,7 +91,7 @@ public final class Gateways {
                 .orElseGet(SealKey.Source::of);
         final GatewayConfig config = config(
                         OwnAddress.awaitOfGateway(configuration, components), directory, aeronDirectory, source)
-                .withCredentials(Admissions.ofGateway(configuration, listener));
+                .withCredentials(Admissions.ofGateway(configuration, components));
         // Report an invalid key file before the warm-up and recovery, which may be slow.
         source.read();
         final GatewayWarmUp warmUp =

@@ -57,7 +57,7 @@ public final class StoppedSequencer {
                         Map.of(Settings.SEQUENCER_NODES, Long.toString(nodes(directory))), "the data directory"),
                 DataDirectory.sequencer(directory),
                 keys::all,
-                Admissions.ofSequencer(configuration, components.listener()),
+                Admissions.ofSequencer(configuration, components),
                 () -> {},
                 components);
         return configuration.with(

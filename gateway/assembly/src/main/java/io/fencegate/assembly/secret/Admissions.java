@@ -2,6 +2,7 @@ package io.fencegate.assembly.secret;
 
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
@@ -21,12 +22,12 @@ public final class Admissions {
     private Admissions() {}
 
     /**
-     * Loads the sequencer's login settings.
+     * Loads the sequencer's login settings. Call it before launching the gateways that are to follow its rules.
      *
-     * @param listener receives a notice when the credentials file changes
      * @throws AssemblyException INVALID if the file is missing, empty or accessible to others, or lacks the operator
      */
-    public static LoginConfig ofSequencer(final Configuration configuration, final AssemblyListener listener) {
+    public static LoginConfig ofSequencer(final Configuration configuration, final Components components) {
+        final AssemblyListener listener = components.listener();
         final Principal operator = configuration
                 .get(Settings.SEQUENCER_OPERATOR)
                 .map(Principal::new)
@@ -41,19 +42,23 @@ public final class Admissions {
                     "the operator has no credentials: sequencer.operator=" + operator.name()
                             + "; set sequencer.credentials.file");
         }
-        return new LoginConfig(configuration.get(Settings.SEQUENCER_SESSIONS_MAX), credentials, operator);
+        return new LoginConfig(
+                configuration.get(Settings.SEQUENCER_SESSIONS_MAX),
+                components.rules().ofSequencer(credentials, operator),
+                operator);
     }
 
     /**
-     * Loads the gateway's credentials.
+     * Loads the gateway's credentials, with the access rules if something supplies them to the components.
      *
-     * @param listener receives a notice when the credentials file changes
      * @throws AssemblyException INVALID if the file is missing, empty or accessible to others
      */
-    public static Credentials ofGateway(final Configuration configuration, final AssemblyListener listener) {
+    public static Credentials ofGateway(final Configuration configuration, final Components components) {
         return configuration
                 .get(Settings.GATEWAY_CREDENTIALS_FILE)
-                .<Credentials>map(file -> new CredentialFile("gateway", file, Principal.ANONYMOUS, listener))
+                .<Credentials>map(
+                        file -> new CredentialFile("gateway", file, Principal.ANONYMOUS, components.listener()))
+                .map(components.rules()::ofGateway)
                 .orElse(CredentialBook.NONE);
     }
 

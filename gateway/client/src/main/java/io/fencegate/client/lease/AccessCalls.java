@@ -5,6 +5,7 @@ import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.access.AccessRule;
+import io.fencegate.core.access.Right;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,17 +46,48 @@ public final class AccessCalls {
         throw new LeaseRefusedException(LeaseVerdict.ACCESS_CHANGED, "", 0);
     }
 
+    /**
+     * Reads only the revision, which takes one command however many rules there are.
+     *
+     * @return the number of changes to the rules
+     * @throws LeaseRefusedException with {@code NOT_ALLOWED} if the caller is not an operator
+     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer refuses the login
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
+     */
+    public long revision() {
+        return page(Integer.MAX_VALUE).revision();
+    }
+
+    /**
+     * Finds out whether the sequencer has feature level 8. It needs no right.
+     *
+     * @return whether rules may have {@link Right#READ} and {@link Right#WRITE}, and gateways enforce them
+     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer refuses the login
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
+     */
+    public boolean hasReadRight() {
+        // No revision is negative, so this changes nothing. An unknown right is refused before anything else.
+        final AccessRule probe = new AccessRule(AccessRule.EVERYBODY, "", Right.READ.bit());
+        final LeaseResponse response =
+                calls.call(requestId -> LeaseCommand.changeAccess(clientId, requestId, -1, false, probe));
+        return response.verdict() != LeaseVerdict.BAD_RULE;
+    }
+
+    private LeaseResponse page(final int from) {
+        final LeaseResponse response = calls.call(requestId -> LeaseCommand.describeAccess(clientId, requestId, from));
+        if (response.verdict() != null) {
+            throw Refusals.of("", 0, response);
+        }
+        return response;
+    }
+
     /** Reads all pages, and returns null if the rules changed between two of them. */
     private AccessRules tryRules() {
         final List<AccessRule> rules = new ArrayList<>();
         long revision = -1;
         LeaseResponse response;
         do {
-            final int from = rules.size();
-            response = calls.call(requestId -> LeaseCommand.describeAccess(clientId, requestId, from));
-            if (response.verdict() != null) {
-                throw Refusals.of("", 0, response);
-            }
+            response = page(rules.size());
             if (revision >= 0 && response.revision() != revision) {
                 return null;
             }
@@ -82,7 +114,7 @@ public final class AccessCalls {
 
     /**
      * Removes rights for a principal and prefix. Held leases run until they end. An affected waiter is refused when it
-     * reaches the head of the queue, and a watch when it resubscribes.
+     * reaches the head of the queue, and a watch when it resubscribes. Gateways end the affected sessions.
      *
      * @param rule the principal, prefix and rights
      * @param revision the expected revision from {@link #rules()}; nothing changes if it is out of date

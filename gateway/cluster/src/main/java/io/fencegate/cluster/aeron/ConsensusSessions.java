@@ -77,6 +77,13 @@ public final class ConsensusSessions {
                 && context.electionStateCounter().get() == ElectionState.CLOSED.code();
     }
 
+    /** Returns the commit position, or {@link Long#MAX_VALUE} during an election, when it may be far out of date. */
+    public long committedPosition() {
+        return context.electionStateCounter().get() == ElectionState.CLOSED.code()
+                ? context.commitPositionCounter().get()
+                : Long.MAX_VALUE;
+    }
+
     /** Closes a session, if it exists, and notifies its client. Call it only while {@link #isLeading()}. */
     public void close(final long sessionId) {
         agent.closeClusterSession(sessionId);

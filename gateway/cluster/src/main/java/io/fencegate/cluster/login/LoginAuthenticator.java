@@ -2,7 +2,6 @@ package io.fencegate.cluster.login;
 
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
-import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.LoginChallenge;
 import io.fencegate.core.login.LoginCheck;
 import io.fencegate.core.login.LoginHello;
@@ -77,7 +76,7 @@ public final class LoginAuthenticator implements Authenticator {
                 counters.onSessionRefused();
             }
         } else if (config.isAnonymous()) {
-            authenticate(session, Principal.ANONYMOUS, nowMs);
+            authenticate(session, NO_PRINCIPAL, nowMs);
         } else if (!attempt.hello.principal().isNamed()) {
             if (challenge(session, attempt, LoginChallenge.refused(LoginRefusal.LOGIN_REQUIRED), nowMs)) {
                 counters.onLoginRefused();
@@ -109,7 +108,7 @@ public final class LoginAuthenticator implements Authenticator {
         } else if (attempt.hasResponse && attempt.challenge.refusal() != null) {
             reject(session); // Counted when the refusal was sent.
         } else if (attempt.hasResponse && attempt.isSigned) {
-            authenticate(session, attempt.hello.principal(), nowMs);
+            authenticate(session, attempt.identity, nowMs);
         } else if (attempt.hasResponse && attempt.check.accepts(attempt.proof)) {
             onProven(session, attempt, nowMs);
         } else if (attempt.hasResponse) {
@@ -119,9 +118,12 @@ public final class LoginAuthenticator implements Authenticator {
     }
 
     private void onProven(final SessionProxy session, final Attempt attempt, final long nowMs) {
+        final long secretId =
+                counters.logsSecretIds() ? attempt.check.secretId(attempt.proof) : SessionPrincipal.SECRET_UNKNOWN;
+        attempt.identity = new SessionPrincipal(attempt.hello.principal(), config.operator(), secretId).encode();
         final byte[] signature = attempt.check.signature(attempt.proof);
         if (signature == null) {
-            authenticate(session, attempt.hello.principal(), nowMs);
+            authenticate(session, attempt.identity, nowMs);
         } else if (session.challenge(signature)) {
             attempt.isSigned = true;
             attempt.hasResponse = false;
@@ -145,7 +147,7 @@ public final class LoginAuthenticator implements Authenticator {
             counters.onSessionRefused();
             reject(session);
         } else {
-            authenticate(session, Principal.ANONYMOUS, nowMs);
+            authenticate(session, NO_PRINCIPAL, nowMs);
         }
     }
 
@@ -160,10 +162,8 @@ public final class LoginAuthenticator implements Authenticator {
         return true;
     }
 
-    private void authenticate(final SessionProxy session, final Principal principal, final long nowMs) {
-        final SessionPrincipal logged =
-                new SessionPrincipal(principal, principal.isNamed() ? config.operator() : Principal.ANONYMOUS);
-        if (session.authenticate(logged.encode())) {
+    private void authenticate(final SessionProxy session, final byte[] identity, final long nowMs) {
+        if (session.authenticate(identity)) {
             attempts.remove(session.sessionId());
             sessionLimit.onAdmitted(nowMs);
         }
@@ -181,6 +181,7 @@ public final class LoginAuthenticator implements Authenticator {
         private LoginChallenge challenge;
         private long challengedMs;
         private byte[] proof = NO_PROOF;
+        private byte[] identity;
         private boolean hasResponse;
         private boolean isSigned;
 

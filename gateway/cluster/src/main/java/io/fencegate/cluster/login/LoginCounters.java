@@ -10,6 +10,9 @@ public interface LoginCounters {
     /** {@return the number of sessions that the log has opened since the node started} */
     long sessionsOpened();
 
+    /** {@return whether every member can read the ID of a session's secret from the log} */
+    boolean logsSecretIds();
+
     /** Counts a client that was refused because of the session limit. */
     void onSessionRefused();
 

@@ -1,13 +1,13 @@
 package io.fencegate.cluster.maintenance;
 
-import io.fencegate.core.access.Principal;
+import io.fencegate.cluster.login.SessionPrincipal;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Shows that a service is running and how far it has applied the log. The service thread writes, any thread reads. */
 public final class ServiceProgress {
-    private final Map<Long, Principal> principals = new ConcurrentHashMap<>();
+    private final Map<Long, SessionPrincipal> principals = new ConcurrentHashMap<>();
     private final AtomicLong dutyCycles = new AtomicLong();
     private final AtomicLong positionApplied = new AtomicLong();
 
@@ -33,7 +33,7 @@ public final class ServiceProgress {
     }
 
     /** Returns the principal of each open session, by its ID. Only the service thread changes the map. */
-    public Map<Long, Principal> principals() {
+    public Map<Long, SessionPrincipal> principals() {
         return principals;
     }
 }

@@ -239,10 +239,16 @@ class LoginAuthenticatorTest {
     }
 
     private static final class Counts implements LoginCounters {
+        private boolean logsSecretIds;
         private long opened;
         private long closed;
         private long sessionsRefused;
         private long loginsRefused;
+
+        @Override
+        public boolean logsSecretIds() {
+            return logsSecretIds;
+        }
 
         @Override
         public long sessions() {

@@ -28,7 +28,7 @@ public record AccessRule(String principal, String prefix, int rights) {
         return (isNamed || EVERYBODY.equals(principal))
                 && (prefix.isEmpty() || ResourceName.isValid(prefix))
                 && rights > 0
-                && rights <= Right.ALL
+                && rights <= Right.KNOWN
                 && (mayOperate || !Right.OPERATE.isIn(rights));
     }
 
@@ -40,5 +40,14 @@ public record AccessRule(String principal, String prefix, int rights) {
      */
     public AccessRule with(final int other) {
         return new AccessRule(principal, prefix, other);
+    }
+
+    /**
+     * Converts a rule from below feature level 8, where every login could read.
+     *
+     * @return the same rule, with {@link Right#READ} if it has {@link Right#WATCH} and would not read otherwise
+     */
+    public AccessRule upgraded() {
+        return Right.WATCH.isIn(rights) && !Right.READ.isGivenBy(rights) ? with(rights | Right.READ.bit()) : this;
     }
 }

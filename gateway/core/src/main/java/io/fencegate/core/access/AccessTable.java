@@ -22,6 +22,41 @@ public final class AccessTable {
     private final Map<String, PrefixIndex> prefixes = new HashMap<>();
     private long revision;
     private AccessChange lastChange = AccessChange.NONE;
+    private boolean governsGateways;
+
+    /** Null until it is needed, and after a change. */
+    private RuleSet copy;
+
+    /** Applies feature level 8: rules may have the rights to read and write, and gateways enforce them. */
+    public void governGateways() {
+        governsGateways = true;
+    }
+
+    /** Returns whether {@link #governGateways} was called. */
+    public boolean governsGateways() {
+        return governsGateways;
+    }
+
+    /** Converts the rules from below feature level 8. Call it once, when the log raises the level. */
+    public void upgrade() {
+        final List<AccessRule> upgraded =
+                rules.stream().map(AccessRule::upgraded).toList();
+        if (!upgraded.equals(rules)) {
+            upgraded.forEach(this::put);
+            revision++;
+        }
+    }
+
+    /** Returns what gateways must enforce, which is the same object until it changes. */
+    public RuleSet forGateways() {
+        if (!governsGateways) {
+            return RuleSet.NONE;
+        }
+        if (copy == null) {
+            copy = new RuleSet(revision, rules);
+        }
+        return copy;
+    }
 
     /** Returns whether there are no rules, so that everything is allowed. */
     public boolean isUnrestricted() {
@@ -67,7 +102,7 @@ public final class AccessTable {
     /**
      * Applies a change. The first match decides:
      * <ol>
-     * <li>{@code BAD_RULE};
+     * <li>{@code BAD_RULE}, also for a right that the feature level lacks;
      * <li>success for a repeat of the last change, even if the requester is no longer an operator;
      * <li>{@code NOT_ALLOWED} if the requester is anonymous or not an operator;
      * <li>{@code REQUEST_MISMATCH};
@@ -81,7 +116,7 @@ public final class AccessTable {
      * @return the refusal, or null on success
      */
     public LeaseVerdict change(final AccessChange change, final Principal requester) {
-        if (!change.rule().isSound()) {
+        if (!change.rule().isSound() || !governsGateways && change.rule().rights() > Right.ALL) {
             return LeaseVerdict.BAD_RULE;
         }
         final boolean isRequestOfLast = !lastChange.equals(AccessChange.NONE) && change.isSameRequest(lastChange);
@@ -157,6 +192,7 @@ public final class AccessTable {
     }
 
     private void put(final AccessRule rule) {
+        copy = null;
         final int index = indexOf(rule.principal(), rule.prefix());
         if (index >= 0 && rule.rights() == 0) {
             rules.remove(index);

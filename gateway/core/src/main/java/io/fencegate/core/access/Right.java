@@ -4,19 +4,26 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** Public API: a permission at the sequencer. A set of rights is a bit mask, whose bits are stable across releases. */
+/** Public API: a permission on a name prefix. A set of rights is a bit mask, whose bits are stable across releases. */
 public enum Right {
-    /** Acquire, renew and release leases, and cancel one's own waits. */
+    /** Acquire, renew and release leases, and cancel one's own waits. Includes {@link #WRITE}. */
     ACQUIRE(1),
     /** Revoke any holder's lease. */
     REVOKE(2),
     /** Watch, list and describe leases. */
     WATCH(4),
     /** Read and change access rules, and run other operator commands. Requires an empty prefix. */
-    OPERATE(8);
+    OPERATE(8),
+    /** Read, follow and list resources. Needs feature level 8. */
+    READ(16),
+    /** Write, trim and delete with a grant or ticket. Includes {@link #READ}. Needs feature level 8. */
+    WRITE(32);
 
-    /** The bit mask of all rights. */
+    /** The bit mask that allows everything. It leaves out the rights that {@link #ACQUIRE} includes. */
     public static final int ALL = 15;
+
+    /** The bits of all constants. */
+    static final int KNOWN = 63;
 
     private final int bit;
 
@@ -37,6 +44,16 @@ public enum Right {
      */
     public boolean isIn(final int rights) {
         return (rights & bit) != 0;
+    }
+
+    /**
+     * Tests a bit mask for this right, or one that includes it.
+     *
+     * @param rights a bit mask of {@link Right#bit()} values
+     * @return whether the mask allows what this right does
+     */
+    public boolean isGivenBy(final int rights) {
+        return isIn(rights) || this == READ && WRITE.isGivenBy(rights) || this == WRITE && ACQUIRE.isIn(rights);
     }
 
     /**

@@ -78,6 +78,13 @@ final class ActiveLeases {
         return entry != null && survivesExpiry(entry, logTimeMs) ? entry : null;
     }
 
+    /** Returns whether a command's client has the lease of its resource, which may be overdue. */
+    boolean isHolder(final DecodedCommand command) {
+        lookupKey.wrap(command.nameBuffer(), command.nameOffset(), command.nameLength());
+        final LeaseEntry lease = leases.find(lookupKey);
+        return lease != null && lease.holder().id() == command.clientId();
+    }
+
     /** Returns the queue that a command's resource has while grants are withheld, or null. */
     LeaseEntry findWithheld(final DecodedCommand command) {
         lookupKey.wrap(command.nameBuffer(), command.nameOffset(), command.nameLength());

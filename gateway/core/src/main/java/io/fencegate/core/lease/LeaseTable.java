@@ -90,7 +90,7 @@ public final class LeaseTable {
         this.isConnected = isConnected;
         cache = new ResponseCache(limits);
         holders = new Holders(cache);
-        watches = new WatchTable(limits, events);
+        watches = new WatchTable(limits, access, events);
         leases = new ActiveLeases(tokens, access, cache, watches, responses, isConnected);
         cancellation = new Cancellation(cache, leases);
     }
@@ -340,7 +340,8 @@ public final class LeaseTable {
      * @param sessionId the command's session; session IDs increase
      */
     public void watch(final DecodedCommand command, final long sessionId) {
-        final LeaseVerdict error = CommandValidator.validateWatch(command, access);
+        final LeaseVerdict invalid = CommandValidator.validateWatch(command, access);
+        final LeaseVerdict error = invalid == LeaseVerdict.NOT_ALLOWED && isOwnLease(command) ? null : invalid;
         final LeaseVerdict refusal = error == null ? watches.watch(command, sessionId) : error;
         if (error == LeaseVerdict.NOT_ALLOWED) {
             watches.unwatch(command.clientId(), command.requestId(), command.principal());
@@ -348,6 +349,13 @@ public final class LeaseTable {
         if (refusal != null) {
             refuse(command, refusal);
         }
+    }
+
+    /** From feature level 8, a holder may watch its lease's name without the right, and gets only its own events. */
+    private boolean isOwnLease(final DecodedCommand command) {
+        return access.governsGateways()
+                && CommandValidator.validateQuery(Right.ACQUIRE, command, access) == null
+                && leases.isHolder(command);
     }
 
     /**

@@ -9,9 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The contents of a server's credentials file: each principal's verifier, and the prefix of the names that it may use
- * at a gateway. The sequencer ignores the prefix, because it has access rules. Without any principal, servers require
- * no login.
+ * The contents of a server's credentials file: each principal's verifier, and its optional {@link NamePrefix}. Without
+ * any principal, servers require no login.
  * <pre>
  *   # a comment
  *   alice:scram-sha-256$65536$&lt;salt in hex&gt;$&lt;key in hex&gt;
@@ -179,9 +178,10 @@ public final class CredentialBook implements Credentials {
         return entries.containsKey(principal.name());
     }
 
-    /** Returns whether a principal is named and has no entry, so that its sessions must end. */
-    public boolean lacks(final Principal principal) {
-        return principal.isNamed() && !knows(principal);
+    /** Returns whether a principal still has the secret with an ID. Otherwise its sessions with that secret must end. */
+    public boolean accepts(final Principal principal, final long secretId) {
+        final Entry known = entries.get(principal.name());
+        return known != null && known.verifier().hasSecret(secretId);
     }
 
     /**
@@ -197,7 +197,7 @@ public final class CredentialBook implements Credentials {
         return known == null ? decoy : known.verifier();
     }
 
-    /** Returns the prefix of the names that a principal may use at a gateway; empty if it may use all. */
+    /** Returns a principal's prefix; empty if it has none. */
     public NamePrefix prefix(final Principal principal) {
         final Entry known = entries.get(principal.name());
         return known == null ? NamePrefix.NONE : known.prefix();

@@ -25,6 +25,11 @@ public record LoginCheck(LoginPlace serverKind, LoginHello hello, LoginVerifier 
         return verifier.accepts(challenge.transcript(serverKind, hello), proof);
     }
 
+    /** Returns the ID of the secret from which an accepted proof was made. */
+    public long secretId(final byte[] proof) {
+        return verifier.secretIdOf(challenge.transcript(serverKind, hello), proof);
+    }
+
     /** Returns the {@link ServerSignature} to send once the proof is accepted, or null if the client requested none. */
     public byte[] signature(final byte[] proof) {
         return ServerSignature.isRequested(hello)

@@ -1,5 +1,6 @@
 package io.fencegate.core.login;
 
+import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /**
@@ -26,6 +27,7 @@ public final class LoginVerifier {
     private final byte[] salt;
     private final int iterations;
     private final byte[] storedKey;
+    private final long secretId;
 
     /** The verifier of the newer secret during a rotation, and otherwise null. */
     private final LoginVerifier next;
@@ -46,6 +48,7 @@ public final class LoginVerifier {
         this.iterations = iterations;
         this.storedKey = storedKey.clone();
         this.next = next;
+        secretId = ByteBuffer.wrap(Scram.storedKey(storedKey)).getLong() | 1;
     }
 
     /**
@@ -135,10 +138,28 @@ public final class LoginVerifier {
         return Scram.verifies(storedKey, transcript, proof) | Scram.verifies(newest().storedKey, transcript, proof);
     }
 
+    /** Returns the IDs of its secrets, oldest first. An ID is not 0, and stays the same through a rotation. */
+    public long[] secretIds() {
+        return isRotating() ? new long[] {secretId, next.secretId} : new long[] {secretId};
+    }
+
+    /** Returns the ID of the secret from which an accepted proof was made. */
+    long secretIdOf(final byte[] transcript, final byte[] proof) {
+        return usedFor(transcript, proof).secretId;
+    }
+
+    /** Returns whether it accepts the secret with an ID. */
+    boolean hasSecret(final long id) {
+        return secretId == id || newest().secretId == id;
+    }
+
     /** Signs with the key of the secret from which the proof was made. */
     byte[] sign(final byte[] transcript, final byte[] proof) {
-        final boolean isOfNext = isRotating() && next.accepts(transcript, proof);
-        return ServerSignature.of(isOfNext ? next.storedKey : storedKey, transcript);
+        return ServerSignature.of(usedFor(transcript, proof).storedKey, transcript);
+    }
+
+    private LoginVerifier usedFor(final byte[] transcript, final byte[] proof) {
+        return isRotating() && next.accepts(transcript, proof) ? next : this;
     }
 
     @Override

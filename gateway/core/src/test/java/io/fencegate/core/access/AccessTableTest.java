@@ -91,7 +91,7 @@ class AccessTableTest {
         assertFalse(new AccessRule("a", "\n", 1).isSound());
         assertFalse(new AccessRule("a", "x".repeat(129), 1).isSound());
         assertFalse(new AccessRule("a", "", 0).isSound());
-        assertFalse(new AccessRule("a", "", 16).isSound());
+        assertFalse(new AccessRule("a", "", 64).isSound());
         assertFalse(new AccessRule("a", "x", 8).isSound());
         assertFalse(new AccessRule("*", "", 8).isSound());
         assertThrows(IllegalArgumentException.class, () -> new Principal("a b"));
@@ -104,7 +104,10 @@ class AccessTableTest {
         assertEquals(Set.of(Right.REVOKE), Right.of(2));
         assertEquals(Set.of(Right.WATCH), Right.of(4));
         assertEquals(Set.of(Right.OPERATE), Right.of(8));
-        assertEquals(Set.of(Right.values()), Right.of(Right.ALL));
+        assertEquals(Set.of(Right.READ), Right.of(16));
+        assertEquals(Set.of(Right.WRITE), Right.of(32));
+        assertEquals(15, Right.ALL, "as the first operator's rule in every log");
+        assertTrue(Set.of(Right.values()).stream().allMatch(right -> right.isGivenBy(Right.ALL)));
     }
 
     private LeaseVerdict change(final Principal asking, final String principal, final String prefix, final int rights) {

@@ -25,7 +25,10 @@ class NamePrefixTest {
     void aNameBeginsWithItOrNot(final String prefix, final String name, final boolean isBeginning) {
         final byte[] bytes = ("?" + name).getBytes(StandardCharsets.UTF_8);
 
-        assertEquals(isBeginning, new NamePrefix(prefix).isBeginningOf(new UnsafeBuffer(bytes), 1, bytes.length - 1));
+        assertEquals(
+                isBeginning,
+                DataRights.within(new NamePrefix(prefix))
+                        .allows(Right.WRITE, new UnsafeBuffer(bytes), 1, bytes.length - 1));
     }
 
     @Test

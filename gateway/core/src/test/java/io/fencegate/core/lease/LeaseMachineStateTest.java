@@ -70,7 +70,7 @@ final class LeaseMachineStateTest {
                 "invalid access rule revision in the snapshot: revision=5 before=4",
                 told -> told.onAccess(5, AccessChange.NONE));
         assertCorrupt("rule out of order in the snapshot", told -> told.onRule(new AccessRule("alice", "o", 1)));
-        assertCorrupt("invalid access rule in the snapshot", told -> told.onRule(new AccessRule("bob", "", 16)));
+        assertCorrupt("invalid access rule in the snapshot", told -> told.onRule(new AccessRule("bob", "", 64)));
         assertCorrupt(
                 "invalid access rule in the snapshot",
                 told -> newState().restorer().onRule(new AccessRule("bob", "", 1)));

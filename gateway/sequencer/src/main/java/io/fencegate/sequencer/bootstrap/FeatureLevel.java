@@ -47,6 +47,9 @@ public final class FeatureLevel {
     /** The nodes refuse each other's traffic unless it is sealed. */
     public static final int SEALED = 8;
 
+    /** Gateways enforce the access rules, which gain the rights to read and write, and sessions name their secret. */
+    public static final int GATEWAY_RULES = 8;
+
     /** The highest level that this release can apply. */
     public static final int SUPPORTED = CLOCK_TOKENS;
 

@@ -34,6 +34,7 @@ public final class SequencerCounters implements LoginCounters {
     private final AtomicLong grantDelayWantedMs = new AtomicLong();
     private final AtomicLong grantsWithheldMs = new AtomicLong();
     private final AtomicBoolean isRestoring = new AtomicBoolean();
+    private final RuleReporter rules = new RuleReporter();
     private final AtomicReference<OperatorState> operatorState = new AtomicReference<>();
     private final AtomicLong leaseEvents = new AtomicLong();
     private final AtomicLong bootstrapped = new AtomicLong();
@@ -343,12 +344,26 @@ public final class SequencerCounters implements LoginCounters {
         return operatorState.get();
     }
 
+    /** Returns what passes the access rules to the gateways of this process. */
+    public RuleReporter rules() {
+        return rules;
+    }
+
+    @Override
+    public boolean logsSecretIds() {
+        return rules.areEnforced();
+    }
+
     /** Records the access rules and limits. It allocates only if they have changed. */
     public void onOperatorState(final AccessTable access, final LiveLimits live) {
         final OperatorState last = operatorState.get();
         if (last == null || last.accessRevision() != access.revision() || last.limitsRevision() != live.revision()) {
-            operatorState.set(
-                    new OperatorState(access.revision(), List.copyOf(access.rules()), live.revision(), live.current()));
+            operatorState.set(new OperatorState(
+                    access.revision(),
+                    List.copyOf(access.rules()),
+                    access.governsGateways(),
+                    live.revision(),
+                    live.current()));
         }
     }
 }

@@ -5,7 +5,9 @@ import io.fencegate.core.access.AccessChange;
 import io.fencegate.core.access.AccessTable;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.egress.AccessPublisher;
+import org.agrona.collections.LongHashSet;
 
 /**
  * Handles the commands that read and change access rules. Removing a right drops every watch, so each watcher must
@@ -18,11 +20,35 @@ final class AccessProcessor {
     private final AccessTable access;
     private final ResponseRouter responses;
     private final WatchRouter watches;
+    private final Runnable onChange;
 
-    AccessProcessor(final AccessTable access, final ResponseRouter responses, final WatchRouter watches) {
+    /** Sessions that have shown the seal key, and so may read the rules. Not replicated: it affects only responses. */
+    private final LongHashSet servers = new LongHashSet();
+
+    /** {@code onChange} runs before the response, so that the gateways of this process never lag behind it. */
+    AccessProcessor(
+            final AccessTable access,
+            final ResponseRouter responses,
+            final WatchRouter watches,
+            final Runnable onChange) {
+        this.onChange = onChange;
         this.access = access;
         this.responses = responses;
         this.watches = watches;
+    }
+
+    void onLevelRaised(final int before, final int after) {
+        if (before < FeatureLevel.GATEWAY_RULES && after >= FeatureLevel.GATEWAY_RULES) {
+            access.upgrade();
+        }
+    }
+
+    void onServerSession(final long sessionId) {
+        servers.add(sessionId);
+    }
+
+    void onSessionClosed(final long sessionId) {
+        servers.remove(sessionId);
     }
 
     void change(final AccessChange change, final ClientSession session, final Principal principal) {
@@ -36,6 +62,7 @@ final class AccessProcessor {
             watches.onRightsRemoved();
             responses.onRightsRemoved();
         }
+        onChange.run();
         responses.onSent(egress.onChanged(session, change, access));
     }
 
@@ -45,7 +72,7 @@ final class AccessProcessor {
             final int from,
             final ClientSession session,
             final Principal principal) {
-        if (access.mayOperate(principal)) {
+        if (access.mayOperate(principal) || servers.contains(session.id())) {
             responses.onSent(egress.onPage(session, clientId, requestId, access, from));
         } else {
             responses.onRefused(session, clientId, requestId, LeaseVerdict.NOT_ALLOWED);

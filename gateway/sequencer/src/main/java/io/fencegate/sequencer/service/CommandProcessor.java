@@ -10,6 +10,7 @@ import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.lease.LeaseTable;
 import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.CheckInMac;
 import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LeasePage;
@@ -307,6 +308,9 @@ final class CommandProcessor implements LeaseCommandHandler {
     public void onCheckIn(final long clientId, final long requestId, final CheckIn request, final long mac) {
         if (bootstrap.isBootstrapped()) {
             rollbacks.onCheckIn(request, mac);
+            if (CheckInMac.verifies(keys.sealer(), mac, request)) {
+                access.onServerSession(session.id());
+            }
             journals.checkIn(
                     session, clientId, requestId, request, mac, table.access().mayOperate(principal));
         } else {

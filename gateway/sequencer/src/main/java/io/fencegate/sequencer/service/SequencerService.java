@@ -58,6 +58,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private final BootstrapTracker bootstrap;
     private final SealKeyTracker keys;
     private final FeatureLevel features;
+    private final AccessProcessor access;
     private final TickTimer timer;
     private final ClientRoutes routes;
     private final EgressSessions sessions = new EgressSessions();
@@ -116,7 +117,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         watches = new WatchRouter(sessions, new EventPublisher(), identities, counters);
         table = new LeaseTable(limits, tokens, responses, watches, this::isConnected);
         table.reportTimesTo(counters.times());
-        final AccessProcessor access = new AccessProcessor(table.access(), responses, watches);
+        access = new AccessProcessor(table.access(), responses, watches, this::reportRules);
         journals = new RegistryProcessor(features, tokens, responses, keys.sealer(), clock);
         rollbacks = new RollbackDetector(
                 tokens, journals.registry(), keys.sealer(), this::isRebuilding, found -> proofs.accept(found));
@@ -224,6 +225,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
             features.onFired(cluster, correlationId);
             if (features.level() > levelBefore) {
                 journals.onLevelRaised(levelBefore, table.revision() > 0);
+                access.onLevelRaised(levelBefore, features.level());
                 applyLevel();
             }
             bootstrap.propose(cluster, timestamp);
@@ -361,6 +363,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         counters.onJournals(journals.registry().entries().size());
         counters.onLimits(table.limits().current());
         counters.onOperatorState(table.access(), table.limits());
+        reportRules();
         counters.onGrantsWithheld(table.withheldMs(clock.logTimeMs()));
         return mirror.poll();
     }
@@ -459,6 +462,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         routes.onSessionClosed(session.id());
         sessions.onSessionClosed(session.id());
         principals.onClose(session);
+        access.onSessionClosed(session.id());
         labels.remove(session.id());
         table.endSession(session.id());
     }
@@ -478,6 +482,16 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         }
         if (features.level() >= FeatureLevel.CLOCK_TOKENS) {
             tokens.enableClockRange();
+        }
+        if (features.level() >= FeatureLevel.GATEWAY_RULES) {
+            table.access().governGateways();
+        }
+    }
+
+    /** During a restore some rules may still be missing, so gateways admit nobody yet. */
+    private void reportRules() {
+        if (bootstrap.isBootstrapped() && !bootstrap.isRestoring()) {
+            counters.rules().onRules(table.access().forGateways());
         }
     }
 

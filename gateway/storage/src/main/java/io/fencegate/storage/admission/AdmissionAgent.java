@@ -315,7 +315,7 @@ public final class AdmissionAgent implements Agent {
     }
 
     private int closeEnded(final ClientGroup group) {
-        group.disconnectRemoved(logins.credentials().book());
+        group.disconnectWithdrawn(logins.credentials());
         int work = 0;
         for (ClientChannel channel = group.pollEnded(); channel != null; channel = group.pollEnded()) {
             inUse.remove(channel.requests());

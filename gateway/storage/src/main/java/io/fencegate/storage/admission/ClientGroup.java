@@ -1,9 +1,10 @@
 package io.fencegate.storage.admission;
 
-import io.fencegate.core.access.Principal;
-import io.fencegate.core.login.CredentialBook;
+import io.fencegate.core.login.Credentials;
 import io.fencegate.storage.eventloop.ClientChannel;
 import io.fencegate.storage.eventloop.Handover;
+import io.fencegate.storage.session.AccessChanges;
+import io.fencegate.storage.session.Permit;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.storage.trunk.Trunk;
@@ -16,15 +17,13 @@ import java.util.Map;
  * <p>The admission agent's thread.
  */
 final class ClientGroup {
-    private final Map<ClientChannel, Principal> admitted = new IdentityHashMap<>();
+    private final Map<ClientChannel, Permit> admitted = new IdentityHashMap<>();
+    private final AccessChanges accessChanges = new AccessChanges();
     private final int requestsStreamId;
     private final int responsesStreamId;
     private final Handover handover;
     private final SessionLimits limits;
     private int clients;
-
-    /** The credentials with which all admitted clients were compared, or null. */
-    private CredentialBook checked;
 
     ClientGroup(
             final int requestsStreamId,
@@ -66,24 +65,25 @@ final class ClientGroup {
             handover.admit(ClientChannel.ofTrunk(client.requests(), client.responses(), trunk, client.readPosition()));
             return;
         }
-        final Session session = new Session(limits, nowNs, client.prefix(), client.principal());
+        final Session session = new Session(limits, nowNs, client.permit());
         final ClientChannel channel =
                 new ClientChannel(client.requests(), client.responses(), session, client.readPosition());
-        admitted.put(channel, client.principal());
+        admitted.put(channel, client.permit());
         // Its login may have begun before the last change.
-        checked = null;
+        disconnectIfWithdrawn(channel, client.permit());
         handover.admit(channel);
     }
 
-    /** Disconnects the clients whose principals the current credentials no longer have. */
-    void disconnectRemoved(final CredentialBook current) {
-        if (current != checked) {
-            checked = current;
-            admitted.forEach((channel, principal) -> {
-                if (current.lacks(principal)) {
-                    channel.disconnect();
-                }
-            });
+    /** Disconnects the clients that have lost their secret or a right. */
+    void disconnectWithdrawn(final Credentials credentials) {
+        if (accessChanges.poll(credentials)) {
+            admitted.forEach(ClientGroup::disconnectIfWithdrawn);
+        }
+    }
+
+    private static void disconnectIfWithdrawn(final ClientChannel channel, final Permit permit) {
+        if (permit.isWithdrawn()) {
+            channel.disconnect();
         }
     }
 

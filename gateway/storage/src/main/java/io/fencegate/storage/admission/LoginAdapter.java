@@ -11,10 +11,9 @@ import io.fencegate.codecs.wire.LoginDecoder;
 import io.fencegate.codecs.wire.LoginEncodingDecoder;
 import io.fencegate.codecs.wire.LoginProofDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
-import io.fencegate.core.access.NamePrefix;
-import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.session.LoginAttempt;
+import io.fencegate.storage.session.Permit;
 import io.fencegate.storage.transport.FrameReader;
 import io.fencegate.storage.trunk.StreamLogins;
 import io.fencegate.storage.trunk.TrunkStream;
@@ -139,14 +138,13 @@ final class LoginAdapter implements ControlledFragmentHandler, StreamLogins.Atte
         return part;
     }
 
-    /** Returns the prefix of the names that the client may use after its login. */
     @Override
-    public NamePrefix prefix() {
-        return attempt.prefix();
+    public Permit permit() {
+        return attempt.permit();
     }
 
-    @Override
-    public Principal principal() {
-        return attempt.principal();
+    /** Returns whether the client has sent its name, and not its proof. */
+    boolean isChallenged() {
+        return attempt.state() == LoginAttempt.State.CHALLENGED;
     }
 }

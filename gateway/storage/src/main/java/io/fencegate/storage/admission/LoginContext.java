@@ -1,7 +1,6 @@
 package io.fencegate.storage.admission;
 
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.core.login.LoginHello;
 import io.fencegate.storage.eventloop.GatewayCounters;
@@ -36,11 +35,7 @@ public final class LoginContext implements StreamLogins {
     }
 
     @Override
-    public CredentialBook book() {
-        return credentials.book();
-    }
-
-    Credentials credentials() {
+    public Credentials credentials() {
         return credentials;
     }
 

@@ -4,10 +4,9 @@ import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.exceptions.RegistrationException;
-import io.fencegate.core.access.NamePrefix;
-import io.fencegate.core.access.Principal;
 import io.fencegate.storage.eventloop.ReadPosition;
 import io.fencegate.storage.session.LoginAttempt;
+import io.fencegate.storage.session.Permit;
 import io.fencegate.storage.trunk.Trunk;
 
 /**
@@ -41,6 +40,9 @@ final class PendingClient {
     private ReadPosition readPosition;
     private LoginAdapter login;
     private State state = State.ADDING;
+
+    /** Null while a client that has logged in waits for the access rules. */
+    private Permit permit = Permit.ANONYMOUS;
 
     PendingClient(
             final Aeron aeron,
@@ -92,7 +94,8 @@ final class PendingClient {
     private void logIn() {
         final LoginAttempt.State loginState = login.poll();
         if (loginState == LoginAttempt.State.AUTHENTICATED) {
-            state = State.ADMITTED;
+            permit = login.permit();
+            state = permit == null ? State.LOGGING_IN : State.ADMITTED;
         } else if (loginState == LoginAttempt.State.REFUSED) {
             state = State.FAILED;
         }
@@ -104,16 +107,17 @@ final class PendingClient {
 
     /** Returns why the admission failed. */
     String reason() {
-        return login == null ? "the client is not receiving responses" : "the client did not log in";
+        if (login == null) {
+            return "the client is not receiving responses";
+        }
+        return permit == null
+                ? "the gateway has not received the sequencer's access rules yet"
+                : "the client did not log in";
     }
 
-    /** Returns the prefix of the names that the admitted client may use. */
-    NamePrefix prefix() {
-        return login == null ? NamePrefix.NONE : login.prefix();
-    }
-
-    Principal principal() {
-        return login == null ? Principal.ANONYMOUS : login.principal();
+    /** Returns what the admitted client may do. */
+    Permit permit() {
+        return permit;
     }
 
     /** Closes the response publication, or cancels its registration. */

@@ -2,6 +2,8 @@ package io.fencegate.storage.flow;
 
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireTemplates;
+import io.fencegate.core.access.DataRights;
+import io.fencegate.core.access.Right;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.RecordRef;
@@ -130,7 +132,8 @@ final class RequestProcessor implements RequestHandler {
             final Session session, final long correlationId, final OpenRequest open, final AppendRequest batch) {
         final ResponseQueue responses = session.responses();
         final PendingResponse response = responses.reserve();
-        final Verdict refusal = opens.isWellFormed(open.token()) ? refusalOfName(session, open) : Verdict.MALFORMED;
+        final Verdict refusal =
+                opens.isWellFormed(open.token()) ? refusalOfName(session, Right.WRITE, open) : Verdict.MALFORMED;
         final Verdict verdict = refusal == null ? opens.decide(session, open) : refusal;
         if (verdict == Verdict.OPENED) {
             final boolean isRaised = opens.accept(session, response, correlationId, open);
@@ -233,7 +236,7 @@ final class RequestProcessor implements RequestHandler {
         if (refusesBeforeHello(session, WireTemplates.READ)) {
             return;
         }
-        final Verdict refusal = refusalOfName(session, read);
+        final Verdict refusal = refusalOfName(session, Right.READ, read);
         final int handle = refusal == null ? fences.find(read) : FenceTable.NO_HANDLE;
         respondToRead(session, correlationId, WireTemplates.READ, refusal, handle);
     }
@@ -250,7 +253,7 @@ final class RequestProcessor implements RequestHandler {
             // UNKNOWN_RESOURCE would claim that the resource has no record.
             refusal = Verdict.NOT_OPEN;
         } else {
-            refusal = writes.mayAccess(session, handle) ? null : Verdict.NOT_ALLOWED;
+            refusal = writes.mayAccess(session, Right.READ, handle) ? null : Verdict.NOT_ALLOWED;
         }
         respondToRead(session, correlationId, WireTemplates.READ_BY_HANDLE, refusal, handle);
     }
@@ -304,15 +307,15 @@ final class RequestProcessor implements RequestHandler {
     }
 
     /** Returns the verdict that refuses a request for this name, whether or not the resource exists, or null. */
-    private Verdict refusalOfName(final Session session, final OpenRequest request) {
+    private Verdict refusalOfName(final Session session, final Right right, final OpenRequest request) {
         if (!ResourceName.isValid(request.nameBuffer(), request.nameOffset(), request.nameLength())) {
             return Verdict.MALFORMED;
         }
         if (session.responses().isFull()) {
             return Verdict.OVERLOADED;
         }
-        final boolean mayUse = session.mayUse(request.nameBuffer(), request.nameOffset(), request.nameLength());
-        if (!mayUse) {
+        final DataRights rights = session.permit().rights();
+        if (!rights.allows(right, request.nameBuffer(), request.nameOffset(), request.nameLength())) {
             return Verdict.NOT_ALLOWED;
         }
         return partition.contains(request.nameBuffer(), request.nameOffset(), request.nameLength())

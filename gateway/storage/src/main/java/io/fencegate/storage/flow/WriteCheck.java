@@ -1,5 +1,6 @@
 package io.fencegate.storage.flow;
 
+import io.fencegate.core.access.Right;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.RecordRef;
 import io.fencegate.core.fence.WriteRequest;
@@ -64,7 +65,7 @@ final class WriteCheck {
             // It may be meant for the handle's earlier resource. The client opens by name, and gets the exact verdict.
             return Verdict.UNKNOWN_RESOURCE;
         }
-        return mayAccess(session, write.handle()) ? verdict : Verdict.NOT_ALLOWED;
+        return mayAccess(session, Right.WRITE, write.handle()) ? verdict : Verdict.NOT_ALLOWED;
     }
 
     /** Whether a handle may name another resource than the session believes. */
@@ -73,8 +74,8 @@ final class WriteCheck {
     }
 
     /** A refusal must not reveal a resource's state or holder to a session that may not open it. */
-    boolean mayAccess(final Session session, final int handle) {
-        return session.mayUseAll() || !isKnown(handle) || session.mayUse(name, 0, fences.copyName(handle, name, 0));
+    boolean mayAccess(final Session session, final Right right, final int handle) {
+        return !isKnown(handle) || session.permit().rights().allows(right, name, 0, fences.copyName(handle, name, 0));
     }
 
     /** Returns whether a handle, which a client may have made up, has ever been assigned. */

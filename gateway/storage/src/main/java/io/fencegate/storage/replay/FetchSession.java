@@ -70,7 +70,7 @@ final class FetchSession implements ReaderProtocol {
             return;
         }
         final PendingRead read = request.templateId() == WireTemplates.LIST_RESOURCES
-                ? ListRequest.decode(request, connection.session().prefix(), context)
+                ? ListRequest.decode(request, connection.session().permit().rights(), context)
                 : Fetch.decode(request, decoder, this, context, nowNs);
         if (read == null) {
             malformedTemplate = request.templateId();

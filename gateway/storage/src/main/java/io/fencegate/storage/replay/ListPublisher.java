@@ -4,7 +4,7 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.packed.ResourceEntries;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.ResourcesEncoder;
-import io.fencegate.core.access.NamePrefix;
+import io.fencegate.core.access.DataRights;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.index.JournalIndex;
 import io.fencegate.journal.index.NameOrder;
@@ -14,7 +14,6 @@ import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -45,24 +44,28 @@ final class ListPublisher {
         this.message = message;
     }
 
-    /** Encodes the resources after a name that have both prefixes, and returns the length. */
+    /** Encodes the resources after a name that have a prefix and may be read, and returns the length. */
     int page(
             final long correlationId,
             final DirectBuffer prefix,
-            final NamePrefix allowed,
+            final DataRights allowed,
             final DirectBuffer after,
             final int countMax) {
         final long startNs = System.nanoTime();
-        final DirectBuffer own = new UnsafeBuffer(allowed.text().getBytes(StandardCharsets.UTF_8));
-        final DirectBuffer first = NameOrder.compare(own, prefix) > 0 ? own : prefix;
         final NameOrder names = index.names();
-        int handle = NameOrder.compare(after, first) < 0 ? names.next(first, true) : names.next(after, false);
+        int handle = NameOrder.compare(after, prefix) < 0 ? names.next(prefix, true) : names.next(after, false);
         int end = ENTRIES;
-        for (int count = 0; handle != RecordView.NO_HANDLE; count++) {
+        int count = 0;
+        while (handle != RecordView.NO_HANDLE) {
             final ResourceLog log = index.log().select(handle);
             final DirectBuffer name = log.resource().name();
-            if (!startsWith(name, prefix) || !startsWith(name, own)) {
+            final DirectBuffer readable = startsWith(name, prefix) ? allowed.readableFrom(name) : null;
+            if (readable == null) {
                 break;
+            }
+            if (readable != name) {
+                handle = names.next(readable, true);
+                continue;
             }
             final boolean isFull = count == countMax
                     || end + ENTRY_LENGTH_MAX > message.capacity()
@@ -72,12 +75,13 @@ final class ListPublisher {
                 return finish(correlationId, Verdict.FOUND, true, end);
             }
             end = entryEnd;
+            count++;
             handle = names.next(name, false);
         }
         return finish(correlationId, Verdict.FOUND, false, end);
     }
 
-    private boolean startsWith(final DirectBuffer name, final DirectBuffer prefix) {
+    boolean startsWith(final DirectBuffer name, final DirectBuffer prefix) {
         nameStart.wrap(name, 0, Math.min(name.capacity(), prefix.capacity()));
         return NameOrder.compare(nameStart, prefix) == 0;
     }

@@ -2,9 +2,10 @@ package io.fencegate.storage.replay;
 
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.ListResourcesDecoder;
-import io.fencegate.core.access.NamePrefix;
+import io.fencegate.core.access.DataRights;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** One {@code ListResources}, from its arrival to its response. The replay agent's thread. */
@@ -12,19 +13,19 @@ final class ListRequest extends PendingRead {
     private final UnsafeBuffer prefix = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer after = new UnsafeBuffer(0, 0);
     private final ListPublisher publisher;
-    private final NamePrefix allowed;
+    private final DataRights allowed;
     private int countMax;
     private int partitionIndex;
     private int partitionCount;
 
-    private ListRequest(final ReadContext context, final NamePrefix allowed) {
+    private ListRequest(final ReadContext context, final DataRights allowed) {
         super(context.newReadPoint());
         publisher = context.listPublisher;
         this.allowed = allowed;
     }
 
-    /** Returns null if the message is not a valid request. {@code allowed} is the session's prefix. */
-    static ListRequest decode(final RequestHeader request, final NamePrefix allowed, final ReadContext context) {
+    /** Returns null if the message is not a valid request. {@code allowed} are the session's rights. */
+    static ListRequest decode(final RequestHeader request, final DataRights allowed, final ReadContext context) {
         final ListRequest list = new ListRequest(context, allowed);
         if (!request.is(ListResourcesDecoder.TEMPLATE_ID, ListResourcesDecoder.BLOCK_LENGTH)
                 || !request.tryNextName(new byte[WireLimits.NAME_LENGTH_MAX], list.prefix)
@@ -44,7 +45,8 @@ final class ListRequest extends PendingRead {
 
     /** Returns why the result would pass for a complete one although it is not, or null. */
     Verdict refusalAt(final Partition own) {
-        if (!allowed.overlaps(prefix, 0, prefix.capacity())) {
+        final DirectBuffer first = allowed.readableFrom(prefix);
+        if (first == null || !publisher.startsWith(first, prefix)) {
             return Verdict.NOT_ALLOWED;
         }
         final boolean isExpected = own.index() == partitionIndex && own.count() == partitionCount;

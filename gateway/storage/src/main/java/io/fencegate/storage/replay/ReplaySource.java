@@ -1,5 +1,6 @@
 package io.fencegate.storage.replay;
 
+import io.fencegate.core.access.Right;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.Journal;
@@ -172,7 +173,7 @@ public final class ReplaySource implements AutoCloseable {
 
     /** Returns why a session may not read the name that fills a buffer, or null. */
     Verdict refusalOf(final Session session, final DirectBuffer name) {
-        if (!session.mayUse(name, 0, name.capacity())) {
+        if (!session.permit().rights().allows(Right.READ, name, 0, name.capacity())) {
             return Verdict.NOT_ALLOWED;
         }
         return partition.contains(name, 0, name.capacity()) ? null : Verdict.WRONG_PARTITION;

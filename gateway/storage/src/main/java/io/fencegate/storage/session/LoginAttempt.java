@@ -1,9 +1,6 @@
 package io.fencegate.storage.session;
 
-import io.fencegate.core.access.NamePrefix;
-import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.core.login.LoginChallenge;
 import io.fencegate.core.login.LoginCheck;
@@ -39,8 +36,7 @@ public final class LoginAttempt {
     private boolean hasRefusedOther;
     private byte[] signature;
     private LoginCheck check;
-    private NamePrefix prefix;
-    private Principal claimed;
+    private long secretId;
 
     /** Creates an attempt. The credentials are read when the client sends its name. */
     public LoginAttempt(final Credentials credentials) {
@@ -59,10 +55,7 @@ public final class LoginAttempt {
         if (state != State.AWAITED || hello == null || !hello.principal().isNamed()) {
             return refuse(Verdict.WRONG_CREDENTIALS);
         }
-        final CredentialBook principals = credentials.book();
-        claimed = hello.principal();
-        prefix = principals.prefix(hello.principal());
-        check = LoginCheck.of(LoginPlace.GATEWAY, hello, principals, nonce);
+        check = LoginCheck.of(LoginPlace.GATEWAY, hello, credentials.book(), nonce);
         state = State.CHALLENGED;
         return null;
     }
@@ -77,6 +70,7 @@ public final class LoginAttempt {
         if (state != State.CHALLENGED || signature == null && !check.accepts(bytes)) {
             return refuse(Verdict.WRONG_CREDENTIALS);
         }
+        secretId = signature == null ? check.secretId(bytes) : secretId;
         signature = signature == null ? check.signature(bytes) : null;
         state = signature == null ? State.AUTHENTICATED : State.CHALLENGED;
         return null;
@@ -107,14 +101,11 @@ public final class LoginAttempt {
         return check == null ? null : check.challenge();
     }
 
-    /** Returns the prefix of the names that the client may use, or null before it has sent its name. */
-    public NamePrefix prefix() {
-        return prefix;
-    }
-
-    /** Returns the principal, which is {@link Principal#ANONYMOUS} until the login has succeeded. */
-    public Principal principal() {
-        return state == State.AUTHENTICATED ? claimed : Principal.ANONYMOUS;
+    /** Returns a new permit; or null until the login has succeeded and the gateway knows the access rules. */
+    public Permit permit() {
+        return state == State.AUTHENTICATED && credentials.rules() != null
+                ? new Permit(credentials, check.hello().principal(), secretId)
+                : null;
     }
 
     /** Returns the server signature that the client has yet to acknowledge, or null. */

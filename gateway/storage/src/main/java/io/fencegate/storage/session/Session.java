@@ -1,9 +1,6 @@
 package io.fencegate.storage.session;
 
-import io.fencegate.core.access.NamePrefix;
-import io.fencegate.core.access.Principal;
 import io.fencegate.core.fence.FenceTable;
-import org.agrona.DirectBuffer;
 
 /**
  * One client's session: its number, its pending responses and its timeouts. All times are of one monotonic clock.
@@ -14,7 +11,7 @@ public final class Session {
     private static final long NOT_BLOCKED = Long.MAX_VALUE;
 
     private final SessionLimits limits;
-    private final NamePrefix prefix;
+    private final Permit permit;
     private final SessionIdentity identity;
     private final ResponseQueue responses;
     private final boolean isRelayed;
@@ -34,43 +31,27 @@ public final class Session {
 
     /** Creates an anonymous session that may use every name. */
     public Session(final SessionLimits limits, final long nowNs) {
-        this(limits, nowNs, NamePrefix.NONE);
+        this(limits, nowNs, Permit.ANONYMOUS);
     }
 
-    /** Creates an anonymous session that may use the names with the given prefix. */
-    public Session(final SessionLimits limits, final long nowNs, final NamePrefix prefix) {
-        this(limits, nowNs, prefix, Principal.ANONYMOUS);
+    /** Creates the session of a client that has been admitted and has not sent its hello. */
+    public Session(final SessionLimits limits, final long nowNs, final Permit permit) {
+        this(limits, nowNs, permit, false);
     }
 
-    /**
-     * Creates the session of a client that has been admitted and has not sent its hello.
-     *
-     * @param prefix the prefix of the names that it may use
-     * @param principal its login principal, or {@link Principal#ANONYMOUS}
-     */
-    public Session(final SessionLimits limits, final long nowNs, final NamePrefix prefix, final Principal principal) {
-        this(limits, nowNs, prefix, principal, false);
-    }
-
-    private Session(
-            final SessionLimits limits,
-            final long nowNs,
-            final NamePrefix prefix,
-            final Principal principal,
-            final boolean isRelayed) {
+    private Session(final SessionLimits limits, final long nowNs, final Permit permit, final boolean isRelayed) {
         this.isRelayed = isRelayed;
         this.limits = limits;
-        identity = new SessionIdentity(principal);
-        this.prefix = prefix;
+        identity = new SessionIdentity(permit.principal());
+        this.permit = permit;
         responses = new ResponseQueue(limits.responsesPendingMax(), isRelayed);
         helloAwaitedNs = nowNs;
         activityNs = nowNs;
     }
 
     /** Creates the session of a proxy's client. It does not count against the session limit, and starts small. */
-    public static Session relayed(
-            final SessionLimits limits, final long nowNs, final NamePrefix prefix, final Principal principal) {
-        return new Session(limits, nowNs, prefix, principal, true);
+    public static Session relayed(final SessionLimits limits, final long nowNs, final Permit permit) {
+        return new Session(limits, nowNs, permit, true);
     }
 
     /** Returns whether the client is connected through a trunk. */
@@ -153,19 +134,9 @@ public final class Session {
         return responses.hasRoom() && (state == SessionState.HELLO_AWAITED || state == SessionState.ACTIVE);
     }
 
-    /** Returns whether a resource name has the prefix to which this session is restricted. */
-    public boolean mayUse(final DirectBuffer name, final int offset, final int length) {
-        return prefix.isBeginningOf(name, offset, length);
-    }
-
-    /** Returns the prefix of the names that the session may use. */
-    public NamePrefix prefix() {
-        return prefix;
-    }
-
-    /** Returns whether the session may use every name. */
-    public boolean mayUseAll() {
-        return prefix.isEmpty();
+    /** Returns what the session may read and write. */
+    public Permit permit() {
+        return permit;
     }
 
     /** Returns the queue of pending responses, which is always the same object. */

@@ -4,7 +4,7 @@ package io.fencegate.storage.session;
 public enum SessionEnd {
     /** The client sent {@code Goodbye}. */
     GOODBYE,
-    /** The client's publication is gone, or its principal was removed. */
+    /** The client's publication is gone, or it has lost its secret or a right. */
     CLIENT_GONE,
     /** The client sent nothing within the session timeout. */
     SILENT,

@@ -1,9 +1,8 @@
 package io.fencegate.storage.trunk;
 
-import io.fencegate.core.access.NamePrefix;
-import io.fencegate.core.access.Principal;
-import io.fencegate.core.login.CredentialBook;
+import io.fencegate.core.login.Credentials;
 import io.fencegate.storage.session.LoginAttempt;
+import io.fencegate.storage.session.Permit;
 
 /** Logs in the streams of a trunk, each for itself. A trunk has no rights of its own. */
 public interface StreamLogins {
@@ -15,14 +14,13 @@ public interface StreamLogins {
         /** Returns whether a response waits for the next poll. */
         boolean isSending();
 
-        NamePrefix prefix();
-
-        Principal principal();
+        /** See {@link LoginAttempt#permit}. */
+        Permit permit();
     }
 
     /** Starts a stream's login, or returns null if the gateway requires none. */
     Attempt start(TrunkStream stream);
 
-    /** Returns the current credentials, which are the same object until they change. */
-    CredentialBook book();
+    /** Returns the gateway's credentials and access rules. */
+    Credentials credentials();
 }

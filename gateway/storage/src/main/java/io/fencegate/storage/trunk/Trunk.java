@@ -6,7 +6,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.core.login.CredentialBook;
+import io.fencegate.storage.session.AccessChanges;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.storage.transport.FrameReader;
@@ -49,7 +49,7 @@ public final class Trunk extends FrameReader {
     private final ExclusivePublication responses;
     private Trunks all;
     private Owner owner;
-    private CredentialBook checked;
+    private final AccessChanges accessChanges = new AccessChanges();
 
     /** The tag of the message that is being assembled, or 0. */
     private long messageTag;
@@ -207,16 +207,15 @@ public final class Trunk extends FrameReader {
         disconnect(SessionEnd.FRAMES_BROKEN);
     }
 
-    /** Applies timeouts and changed credentials. Returns true if the trunk has ended, and has told its owner. */
+    /** Applies timeouts and changed rights. Returns true if the trunk has ended, and has told its owner. */
     boolean tryEnd() {
         if (requests.isClosed()) {
             disconnect(SessionEnd.CLIENT_GONE);
         } else if (nowNs - heardNs > TIMEOUT_NS) {
             disconnect(SessionEnd.SILENT);
         }
-        if (logins.book() != checked) {
-            checked = logins.book();
-            streams.values().forEach(stream -> stream.disconnectIfRemoved(checked));
+        if (accessChanges.poll(logins.credentials())) {
+            streams.values().forEach(TrunkStream::disconnectIfWithdrawn);
         }
         if (!loggingIn.isEmpty()) {
             loggingIn.stream()

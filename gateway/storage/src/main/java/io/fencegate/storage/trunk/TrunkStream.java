@@ -4,10 +4,8 @@ import io.aeron.Publication;
 import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
-import io.fencegate.core.access.NamePrefix;
-import io.fencegate.core.access.Principal;
-import io.fencegate.core.login.CredentialBook;
 import io.fencegate.storage.session.LoginAttempt;
+import io.fencegate.storage.session.Permit;
 import io.fencegate.storage.session.Session;
 import io.fencegate.transport.trunk.BufferPool;
 import io.fencegate.transport.trunk.StreamWindow;
@@ -37,7 +35,6 @@ public final class TrunkStream {
     private final TrunkPublisher publisher;
     private final StreamWindow window;
     private StreamLogins.Attempt login;
-    private Principal principal = Principal.ANONYMOUS;
 
     /** Null until the client has logged in. */
     private Session session;
@@ -178,8 +175,8 @@ public final class TrunkStream {
         }
     }
 
-    void disconnectIfRemoved(final CredentialBook current) {
-        if (session != null && current.lacks(principal)) {
+    void disconnectIfWithdrawn() {
+        if (session != null && session.permit().isWithdrawn()) {
             disconnect();
         }
     }
@@ -217,25 +214,25 @@ public final class TrunkStream {
         if (isClosed()) {
             end();
         } else if (login == null) {
-            admit(NamePrefix.NONE, nowNs);
+            admit(Permit.ANONYMOUS, nowNs);
         } else {
             // The second poll sends the response to the message that the first has read.
             login.poll();
             final LoginAttempt.State state = login.poll();
-            if (state == LoginAttempt.State.AUTHENTICATED) {
-                principal = login.principal();
-                admit(login.prefix(), nowNs);
+            final Permit permit = state == LoginAttempt.State.AUTHENTICATED ? login.permit() : null;
+            if (permit != null) {
+                admit(permit, nowNs);
             } else if (state == LoginAttempt.State.REFUSED) {
                 end();
             }
         }
     }
 
-    private void admit(final NamePrefix prefix, final long nowNs) {
+    private void admit(final Permit permit, final long nowNs) {
         login = null;
-        session = Session.relayed(trunk.limits, nowNs, prefix, principal);
+        session = Session.relayed(trunk.limits, nowNs, permit);
         trunk.onAdmitted(this);
         // Its login may have begun before the last change.
-        disconnectIfRemoved(trunk.logins.book());
+        disconnectIfWithdrawn();
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.access.NamePrefix;
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
@@ -15,7 +16,10 @@ import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.core.login.LoginVerifier;
 import io.fencegate.storage.session.PendingResponse;
+import io.fencegate.storage.session.Permit;
 import io.fencegate.storage.session.ResponseKind;
 import io.fencegate.storage.session.ResponseSink;
 import io.fencegate.storage.session.Session;
@@ -498,7 +502,7 @@ class DutyCycleTest {
     void outsideItsPrefixASessionIsRefusedLearnsNothingAndLeavesNoTrace() {
         serve(false);
         opened(alice, ALICE, T2);
-        final PaperCaller limited = new PaperCaller(new Session(LIMITS, nowNs, new NamePrefix("orders/")));
+        final PaperCaller limited = new PaperCaller(new Session(LIMITS, nowNs, permitWithin("orders/")));
         hello(limited, BOB);
 
         open(limited, BOB, Token.of(2, 1));
@@ -520,6 +524,13 @@ class DutyCycleTest {
         write(alice, T2, 1);
         turn();
         assertEquals(List.of("journal write 1", "ACCEPTED at 3"), effects);
+    }
+
+    private static Permit permitWithin(final String prefix) {
+        final Principal bob = new Principal("bob");
+        final LoginVerifier verifier = LoginVerifier.ofNobody(new byte[1], new byte[1], LoginVerifier.ITERATIONS_MIN);
+        final CredentialBook book = CredentialBook.NONE.with(bob, verifier).limited(bob, new NamePrefix(prefix));
+        return new Permit(book, bob, verifier.secretIds()[0]);
     }
 
     private void pollOnce() {

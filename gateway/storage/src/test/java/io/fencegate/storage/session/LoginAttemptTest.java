@@ -3,7 +3,9 @@ package io.fencegate.storage.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.core.access.DataRights;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Verdict;
@@ -31,7 +33,7 @@ class LoginAttemptTest {
     private final LoginAttempt attempt = new LoginAttempt(() -> book);
 
     @Test
-    void whoShowsItsSecretIsLetInAsItStoodWhenItSaidItsName() {
+    void aLoginGetsTheRightsThatAreCurrentWhenItEnds() {
         assertEquals(Verdict.LOGIN_REQUIRED, attempt.onOther());
         final LoginHello hello = hello("alice");
         assertNull(attempt.onLogin(hello.encode(), NONCE));
@@ -40,7 +42,9 @@ class LoginAttemptTest {
         assertNull(attempt.onProof(proof(hello, SECRET)));
 
         assertEquals(State.AUTHENTICATED, attempt.state());
-        assertEquals("orders/", attempt.prefix().text());
+        assertTrue(DataRights.within(new NamePrefix("bills/"))
+                .includes(attempt.permit().rights()));
+        assertTrue(attempt.permit().rights().includes(DataRights.within(new NamePrefix("bills/"))));
     }
 
     @Test

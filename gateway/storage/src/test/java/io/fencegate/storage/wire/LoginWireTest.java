@@ -127,7 +127,7 @@ class LoginWireTest {
     }
 
     @Test
-    void onlyARemovedPrincipalsSessionsEnd() {
+    void onlyTheSessionsOfARemovedPrincipalOrARetiredSecretEnd() {
         final ChangingBook changing = new ChangingBook();
         fixture.credentials = changing;
         fixture.launch();
@@ -142,12 +142,17 @@ class LoginWireTest {
             follower.sendReplay("orders/1", 0, 0, 0, true);
             assertEquals("ReplayBegun FOUND", follower.reply().brief());
 
-            final Principal removed = new Principal("bob");
-            changing.next =
-                    WireLogin.BOOK.without(removed).with(new Principal("alice"), WireLogin.BOOK.verifier(removed));
+            final Principal rotating = new Principal("alice");
+            changing.next = WireLogin.BOOK
+                    .without(new Principal("bob"))
+                    .with(rotating, WireLogin.BOOK.verifier(rotating).rotatingTo(new byte[] {1}));
 
             Await.until(() -> !bob.answers.isConnected() && !follower.answers.isConnected());
             assertEquals("Opened OPENED", alice.open("orders/1", T1).brief(), "with her earlier secret");
+
+            changing.next = changing.next.with(
+                    rotating, changing.next.verifier(rotating).newest());
+            Await.until(() -> !alice.answers.isConnected());
         }
         try (WireClient bob = fixture.ipc(BOB)) {
             assertEquals("RequestRefused WRONG_CREDENTIALS", WireLogin.of(bob, "bob", "bob"));

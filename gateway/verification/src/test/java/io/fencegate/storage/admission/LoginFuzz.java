@@ -35,7 +35,7 @@ public final class LoginFuzz {
         final UnsafeBuffer message = new UnsafeBuffer(bytes);
         final LoginAdapter stranger = new LoginAdapter(LOGINS, null, null);
         final long refusals = refusals(stranger, message, bytes.length);
-        final boolean isChallenged = stranger.prefix() != null;
+        final boolean isChallenged = stranger.isChallenged();
         if (refusals != (isChallenged ? 0 : 1)) {
             throw new AssertionError("refusals=" + refusals + " isChallenged=" + isChallenged);
         }

@@ -6,7 +6,9 @@ import io.fencegate.codecs.WireTemplates;
 import io.fencegate.codecs.packed.ResourceEntries;
 import io.fencegate.codecs.wire.FetchDecoder;
 import io.fencegate.codecs.wire.FetchedDecoder;
+import io.fencegate.core.access.DataRights;
 import io.fencegate.core.access.NamePrefix;
+import io.fencegate.core.access.Right;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalAppender;
@@ -32,7 +34,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * the client must be able to read the response, and a list must stay within the session's prefix.
  */
 public final class FetchRequestFuzz {
-    private static final NamePrefix ALLOWED = new NamePrefix("b");
+    private static final DataRights ALLOWED = DataRights.within(new NamePrefix("b"));
     private static final int WAIT_MS = WireLimits.HEADER_LENGTH + FetchDecoder.waitMsEncodingOffset();
     private static final ReadContext CONTEXT = open();
 
@@ -73,7 +75,7 @@ public final class FetchRequestFuzz {
         final ResourceEntries entries = new ResourceEntries();
         boolean isAllowed = entries.wrap(CONTEXT.message, start, WireLimits.HEADER_LENGTH + bodyLength - start) >= 0;
         while (entries.next()) {
-            isAllowed &= ALLOWED.isBeginningOf(entries.buffer(), entries.nameOffset(), entries.nameLength());
+            isAllowed &= ALLOWED.allows(Right.READ, entries.buffer(), entries.nameOffset(), entries.nameLength());
         }
         return isAllowed;
     }

@@ -1,6 +1,8 @@
 package io.fencegate.core.lease.watch;
 
+import io.fencegate.core.access.AccessTable;
 import io.fencegate.core.access.Principal;
+import io.fencegate.core.access.Right;
 import io.fencegate.core.grant.LeaseEventKind;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.DecodedCommand;
@@ -20,6 +22,7 @@ import org.agrona.collections.Long2LongCounterMap;
  */
 public final class WatchTable {
     private final LiveLimits limits;
+    private final AccessTable access;
     private final WatchEventSink events;
     private final IntrusiveList<Watch> watches = new IntrusiveList<>();
     private final WatchEvent event = new WatchEvent();
@@ -30,7 +33,8 @@ public final class WatchTable {
     private long revision;
     private long eventsSent;
 
-    public WatchTable(final LiveLimits limits, final WatchEventSink events) {
+    public WatchTable(final LiveLimits limits, final AccessTable access, final WatchEventSink events) {
+        this.access = access;
         this.limits = limits;
         this.events = events;
     }
@@ -122,11 +126,16 @@ public final class WatchTable {
         }
         event.withRevision(revision).withKind(kind, name).withLease(holder, token, remainingMs);
         for (Watch watch = watches.first(); watch != null; watch = watch.next()) {
-            if (NameOrder.startsWith(name, watch.prefix())) {
+            if (NameOrder.startsWith(name, watch.prefix()) && (watch.clientId() == holder || seesOthers(watch))) {
                 events.onEvent(watch, event);
                 eventsSent++;
             }
         }
+    }
+
+    private boolean seesOthers(final Watch watch) {
+        final DirectBuffer prefix = watch.prefix();
+        return !access.governsGateways() || access.allows(watch.principal(), Right.WATCH, prefix, 0, prefix.capacity());
     }
 
     /** Visits the watches in the order of their creation. */

@@ -1,0 +1,153 @@
+package io.fencegate.assembly.registry;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.driver.Drivers;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.report.AssemblyException;
+import io.fencegate.assembly.report.AssemblyListener;
+import io.fencegate.assembly.report.Event;
+import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.LeaseRefusedException;
+import io.fencegate.client.lease.AccessRules;
+import io.fencegate.core.access.RuleSet;
+import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.grant.Partition;
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.grant.Sealer;
+import io.fencegate.core.lease.command.CheckInMac;
+import io.fencegate.core.login.RuleRelay;
+import io.fencegate.core.registry.CheckIn;
+import io.fencegate.core.registry.JournalEntry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+/**
+ * Polls the access rules for a gateway whose sequencer is in another process. The gateway admits no client until the
+ * first poll has succeeded, and keeps the last rules while later ones fail.
+ *
+ * <p>It has a thread of its own, {@code gate-rules}.
+ */
+public final class RuleFollower implements Agent {
+    private static final long INTERVAL_MS = 500;
+    private static final long WARN_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration CALL_WAIT = Duration.ofSeconds(3);
+    private static final CheckIn LOOK = CheckIn.look(new JournalEntry(Partition.WHOLE, 0, 0, 0, ""));
+
+    private final SequencerRegistry sequencer;
+    private final Optional<SealKeyFile> keys;
+    private final RuleRelay relay;
+    private final AssemblyListener listener;
+
+    /** Forgotten after a failure, because a rebuilt sequencer counts its revisions again. */
+    private RuleSet known = RuleSet.NONE;
+
+    private long succeededNs = System.nanoTime();
+    private boolean hasRules;
+    private boolean hasWarned;
+
+    private RuleFollower(final Configuration configuration, final Components components) {
+        relay = components.rules();
+        listener = components.listener();
+        keys = SealKeyFile.configured(configuration);
+        sequencer = new SequencerRegistry(configuration, keys, Drivers::launchForCheckIns, listener);
+        sequencer.moveToBackground();
+    }
+
+    /** Starts polling, if the gateway requires logins and knows a sequencer elsewhere. Call it before its launch. */
+    public static void start(final Configuration configuration, final Components components) {
+        if (components.rules().hasSource()
+                || configuration.get(Settings.GATEWAY_CREDENTIALS_FILE).isEmpty()
+                || SequencerRegistry.endpointsOf(configuration).isEmpty()) {
+            return;
+        }
+        components.rules().supply(null);
+        final RuleFollower follower = new RuleFollower(configuration, components);
+        final AgentRunner runner =
+                new AgentRunner(new SleepingMillisIdleStrategy(INTERVAL_MS), follower::onFailure, null, follower);
+        AgentRunner.startOnThread(runner, Thread.ofPlatform().daemon().factory());
+        components.add(runner);
+    }
+
+    @Override
+    public int doWork() {
+        known = sequencer.withClient(this::read, CALL_WAIT);
+        relay.supply(known);
+        hasRules = true;
+        succeededNs = System.nanoTime();
+        if (hasWarned) {
+            hasWarned = false;
+            listener.onBackgroundEvent(Event.info("the gateway has the sequencer's access rules"));
+        }
+        return 0;
+    }
+
+    private RuleSet read(final FencegateClient client) {
+        if (known == RuleSet.NONE && !client.access().hasReadRight()) {
+            return RuleSet.NONE;
+        }
+        try {
+            return readIfChanged(client);
+        } catch (final LeaseRefusedException refused) {
+            requireNotAllowed(refused);
+            known = RuleSet.NONE;
+        }
+        // A new session must first show the seal key. During a rotation the sequencer may lack some keys of the file.
+        for (final SealKey key : keys.map(SealKeyFile::live).orElse(List.of())) {
+            client.journals().checkIn(LOOK, CheckInMac.of(Sealer.of(key), LOOK));
+        }
+        try {
+            return readIfChanged(client);
+        } catch (final LeaseRefusedException refused) {
+            requireNotAllowed(refused);
+            throw new AssemblyException(
+                    FailureKind.REFUSED,
+                    "NOT_ALLOWED; set seal.key.file to the sequencer's key, or client.credentials.file to a login with"
+                            + " the right operate");
+        }
+    }
+
+    private RuleSet readIfChanged(final FencegateClient client) {
+        if (client.access().revision() == known.revision()) {
+            return known;
+        }
+        final AccessRules rules = client.access().rules();
+        return new RuleSet(rules.revision(), rules.rules());
+    }
+
+    private static void requireNotAllowed(final LeaseRefusedException refused) {
+        if (refused.verdict() != LeaseVerdict.NOT_ALLOWED) {
+            throw new AssemblyException(FailureKind.REFUSED, refused.getMessage());
+        }
+    }
+
+    private void onFailure(final Throwable cause) {
+        known = RuleSet.NONE;
+        if (!hasWarned
+                && System.nanoTime() - succeededNs >= WARN_AFTER_NS
+                && !Thread.currentThread().isInterrupted()) {
+            hasWarned = true;
+            listener.onBackgroundEvent(Event.warning("the gateway cannot read the access rules, and "
+                    + (hasRules ? "keeps the last ones: " : "admits no client: ") + cause.getMessage()));
+        }
+    }
+
+    @Override
+    public void onClose() {
+        // The media driver would complain of an interrupt.
+        Thread.interrupted();
+        sequencer.close();
+    }
+
+    @Override
+    public String roleName() {
+        return "gate-rules";
+    }
+}

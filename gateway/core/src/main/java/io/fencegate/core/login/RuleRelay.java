@@ -1,0 +1,82 @@
+package io.fencegate.core.login;
+
+import io.fencegate.core.access.AccessRule;
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.access.Right;
+import io.fencegate.core.access.RuleSet;
+import java.util.List;
+
+/**
+ * Passes the sequencer's access rules to the gateways of one process, as part of their {@link Credentials}.
+ *
+ * <p>Thread-safe.
+ */
+public final class RuleRelay {
+    private volatile RuleSet rules;
+    private volatile boolean hasSource;
+
+    /** Returns whether something supplies the rules. */
+    public boolean hasSource() {
+        return hasSource;
+    }
+
+    /** Sets the rules. Null only promises that they will follow. */
+    public void supply(final RuleSet current) {
+        hasSource = true;
+        if (current != null) {
+            rules = current;
+        }
+    }
+
+    /**
+     * Returns credentials with which the sequencer nodes of this process supply the rules. Gateways may share them.
+     *
+     * @param operator gets the first rule at the first login; or anonymous
+     */
+    public Credentials ofSequencer(final Credentials logins, final Principal operator) {
+        // A sequencer without logins has no principals to which its rules could apply.
+        supply(logins.book().isEmpty() ? RuleSet.NONE : null);
+        final List<AccessRule> first =
+                operator.isNamed() ? List.of(new AccessRule(operator.name(), "", Right.ALL)) : List.of();
+        return new Relayed(logins) {
+            private long revision = Long.MIN_VALUE;
+
+            /** Several nodes may report, and the newest counts. */
+            @Override
+            public synchronized void onRules(final RuleSet reported) {
+                if (reported.revision() > revision) {
+                    revision = reported.revision();
+                    supply(revision == 0 ? new RuleSet(0, first) : reported);
+                }
+            }
+        };
+    }
+
+    /** Returns a gateway's credentials, with the rules if something supplies them. */
+    public Credentials ofGateway(final Credentials logins) {
+        return hasSource ? new Relayed(logins) : logins;
+    }
+
+    private class Relayed implements Credentials {
+        private final Credentials logins;
+
+        Relayed(final Credentials logins) {
+            this.logins = logins;
+        }
+
+        @Override
+        public CredentialBook book() {
+            return logins.book();
+        }
+
+        @Override
+        public void look() {
+            logins.look();
+        }
+
+        @Override
+        public RuleSet rules() {
+            return rules;
+        }
+    }
+}
