@@ -100,29 +100,30 @@ public final class ClientErrors {
     /** Like {@link #of}, for an external token, which has no lease, term or serial. */
     static CommandException ofExternal(final FencegateException failure, final Path directory) {
         final CommandException usual = of(failure, directory);
-        if (failure instanceof StaleTokenException stale) {
-            return new CommandException(
-                    ExitCode.REFUSED,
-                    "STALE_TOKEN: token " + stale.ourToken() + " of resource=" + stale.resource()
-                            + (stale.fenceClientId() == 0
-                                    ? " is too low for the gateway's token floor "
-                                    : " is fenced by token ")
-                            + stale.fenceToken()
-                            + ", so the request was refused; acquire the lock again"
-                            + (stale.fenceClientId() == 0
-                                    ? ", and add the issuer's offset if the floor was raised; see Change the issuer in docs/develop/external-tokens.md"
-                                    : ""),
-                    usual.details());
-        }
-        if (failure instanceof RefusedException refused && refused.verdict() == Verdict.MALFORMED) {
-            return new CommandException(
-                    ExitCode.REFUSED,
-                    "MALFORMED: the gateway does not take token " + refused.token() + "; either it is more than "
-                            + IssuerBinding.RANGE
-                            + " above the gateway's floor, or the gateway has no external tokens.issuer",
-                    usual.details());
-        }
-        return usual;
+        return switch (failure) {
+            case StaleTokenException stale ->
+                new CommandException(
+                        ExitCode.REFUSED,
+                        "STALE_TOKEN: token " + stale.ourToken() + " of resource=" + stale.resource()
+                                + (stale.fenceClientId() == 0
+                                        ? " is too low for the gateway's token floor "
+                                        : " is fenced by token ")
+                                + stale.fenceToken()
+                                + ", so the request was refused; acquire the lock again"
+                                + (stale.fenceClientId() == 0
+                                        ? ", and add the issuer's offset if the floor was raised; see Change the issuer in docs/develop/external-tokens.md"
+                                        : ""),
+                        usual.details());
+            case RefusedException refused
+            when refused.verdict() == Verdict.MALFORMED ->
+                new CommandException(
+                        ExitCode.REFUSED,
+                        "MALFORMED: the gateway does not take token " + refused.token() + "; either it is more than "
+                                + IssuerBinding.RANGE
+                                + " above the gateway's floor, or the gateway has no external tokens.issuer",
+                        usual.details());
+            default -> usual;
+        };
     }
 
     private static CommandException wrongIssuer(final WrongIssuerException wrongIssuer) {
@@ -308,20 +309,23 @@ public final class ClientErrors {
                 Json.object().put("verdict", refused.verdict().name()).put("resource", refused.resource());
         String meaning = explain(refused.verdict());
         String more = "";
-        if (refused instanceof LeaseLostException lost) {
-            Formats.putToken(details, lost.ourToken()).put("end", lost.end().name());
-            putHolder(details, lost.currentHolder(), lost.identity());
-            meaning = refused.verdict() + ": " + describeEnd(lost.end());
-            more = (lost.currentToken() == 0 ? "; nobody holds it now" : "; another client holds it now")
-                    + "; acquire a new lease to continue";
-        }
-        if (refused instanceof DeniedException denied) {
-            details.put("remainingMs", denied.remainingMs());
-            putHolder(details, denied.holder(), denied.identity());
-            more = "; wait for it with --wait";
-        }
-        if (refused instanceof WaitTimedOutException timedOut) {
-            putHolder(details, timedOut.holder(), timedOut.identity());
+        switch (refused) {
+            case LeaseLostException lost -> {
+                Formats.putToken(details, lost.ourToken()).put("end", lost.end().name());
+                putHolder(details, lost.currentHolder(), lost.identity());
+                meaning = refused.verdict() + ": " + describeEnd(lost.end());
+                more = (lost.currentToken() == 0 ? "; nobody holds it now" : "; another client holds it now")
+                        + "; acquire a new lease to continue";
+            }
+            case DeniedException denied -> {
+                details.put("remainingMs", denied.remainingMs());
+                putHolder(details, denied.holder(), denied.identity());
+                more = "; wait for it with --wait";
+            }
+            case WaitTimedOutException timedOut -> putHolder(details, timedOut.holder(), timedOut.identity());
+            default -> {
+                // The verdict says it all.
+            }
         }
         if (refused.currentToken() != 0) {
             details.setAll(Json.exact("currentToken", refused.currentToken()));

@@ -3,9 +3,6 @@ package io.fencegate.app.stat;
 import io.aeron.AeronCounters;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
-import io.aeron.cluster.service.Cluster;
-import io.fencegate.cluster.latency.LatencyCounters;
-import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.sequencer.counters.SequencerCountersDescriptor;
@@ -21,18 +18,14 @@ import org.agrona.DirectBuffer;
  */
 final class NodeCounters implements CountersFile.Visitor {
     static final List<String> MONOTONIC = List.of(
-            "elections",
             "clientTimeouts",
-            "errors",
             "leaseEvents",
             "egressFailures",
             "watchesDropped",
             "foundingsIgnored",
             "sessionsRefused",
             "loginsRefused",
-            "refusals",
-            "snapshotsFailed",
-            "strangersHeard");
+            "refusals");
 
     private final ServerStats node;
     private final List<String> keys = new ArrayList<>();
@@ -50,6 +43,7 @@ final class NodeCounters implements CountersFile.Visitor {
         final String number = aeronDirectory.getFileName().toString().replaceAll(".*node(\\d).*", "$1");
         final ServerStats node = new ServerStats("sequencer", "node" + number);
         node.put("pid", counters.pid());
+        RaftCounters.read(counters, node);
         final NodeCounters reader = new NodeCounters(node);
         counters.forEach(reader);
         HistogramCounters.read(counters, node);
@@ -60,35 +54,13 @@ final class NodeCounters implements CountersFile.Visitor {
 
     @Override
     public void onCounter(final int typeId, final DirectBuffer key, final String label, final long value) {
-        if (SequencerCountersDescriptor.isType(typeId)) {
-            onLeaseTable(typeId, SequencerCountersDescriptor.code(key), value);
-        } else if (LatencyCounters.NAMES.containsKey(typeId)) {
-            node.put(LatencyCounters.NAMES.get(typeId), value);
-        } else {
-            onCluster(typeId, value);
-        }
-    }
-
-    private void onCluster(final int typeId, final long value) {
+        final int code = SequencerCountersDescriptor.isType(typeId) ? SequencerCountersDescriptor.code(key) : 0;
         switch (typeId) {
-            case AeronCounters.CLUSTER_NODE_ROLE_TYPE_ID ->
-                node.put("nodeRole", Cluster.Role.get(value).name());
             case AeronCounters.CLUSTER_CONSENSUS_MODULE_STATE_TYPE_ID ->
                 node.put("state", ConsensusModule.State.get(value).name());
             case AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID ->
                 node.put("election", ElectionState.get(value).name());
-            case AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID -> node.put("leadershipTerm", value);
-            case AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID -> node.put("elections", value);
-            case AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID -> node.put("positionCommitted", value);
             case AeronCounters.CLUSTER_CLIENT_TIMEOUT_COUNT_TYPE_ID -> node.put("clientTimeouts", value);
-            default -> {
-                // Counters of the driver and the archive are not reported.
-            }
-        }
-    }
-
-    private void onLeaseTable(final int typeId, final int code, final long value) {
-        switch (typeId) {
             case SequencerCountersDescriptor.POSITION_APPLIED_TYPE_ID -> node.put("positionApplied", value);
             case SequencerCountersDescriptor.LEASES_TYPE_ID -> node.put("leases", value);
             case SequencerCountersDescriptor.WAITERS_TYPE_ID -> node.put("waiters", value);
@@ -98,7 +70,6 @@ final class NodeCounters implements CountersFile.Visitor {
             case SequencerCountersDescriptor.WATCHES_PER_SESSION_TYPE_ID -> node.put("watchesPerSession", value);
             case SequencerCountersDescriptor.ACCESS_RULES_TYPE_ID -> node.put("accessRules", value);
             case SequencerCountersDescriptor.JOURNALS_TYPE_ID -> node.put("journals", value);
-            case SequencerCountersDescriptor.MEMBERS_TYPE_ID -> node.put("members", value);
             case SequencerCountersDescriptor.LEASE_EVENTS_TYPE_ID -> node.put("leaseEvents", value);
             case SequencerCountersDescriptor.EGRESS_FAILURES_TYPE_ID -> node.put("egressFailures", value);
             case SequencerCountersDescriptor.WATCHES_DROPPED_TYPE_ID -> node.put("watchesDropped", value);
@@ -125,17 +96,9 @@ final class NodeCounters implements CountersFile.Visitor {
                     keys.add(Math.min(code, keys.size()), String.format("%016x", value));
                 }
             }
-            case SequencerCountersDescriptor.READINESS_TYPE_ID -> {
-                final NodeState readiness = NodeState.ofCode(value);
-                node.put("readiness", readiness == null ? "code" + value : readiness.name());
+            default -> {
+                // RaftCounters reads some of the others. Those of the driver and the archive are not reported.
             }
-            case SequencerCountersDescriptor.SNAPSHOT_POSITION_TYPE_ID -> node.put("positionSnapshot", value);
-            case SequencerCountersDescriptor.SNAPSHOTS_FAILED_TYPE_ID -> node.put("snapshotsFailed", value);
-            case SequencerCountersDescriptor.LOG_START_TYPE_ID -> node.put("positionLogStart", value);
-            case SequencerCountersDescriptor.ACTIVE_MEMBERS_TYPE_ID -> node.put("membersHeard", value);
-            case SequencerCountersDescriptor.FOREIGN_STATUSES_TYPE_ID -> node.put("strangersHeard", value);
-            case SequencerCountersDescriptor.ERRORS_TYPE_ID -> node.put("errors", value);
-            default -> throw new IllegalStateException("unknown sequencer counter: typeId=" + typeId);
         }
     }
 }

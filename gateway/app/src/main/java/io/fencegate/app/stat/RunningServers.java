@@ -184,7 +184,7 @@ final class RunningServers {
             }
             final ServerStats member = new ServerStats("gateway", "node" + id);
             member.put("pid", counters.pid());
-            MemberCounters.read(counters, member);
+            RaftCounters.read(counters, member);
             putGatewayCounters(member, counters);
             GatewayErrors.read(
                     aeronDirectory,

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -30,9 +29,19 @@ final class ServerStats {
         void onNumber(String counter, String member, long value, boolean isMonotonic);
     }
 
+    private sealed interface Value {}
+
+    private record Count(long value) implements Value {}
+
+    private record Text(String value) implements Value {}
+
+    private record Texts(List<String> values) implements Value {}
+
+    private record Group(Map<String, Long> members) implements Value {}
+
     private final String role;
     private final String name;
-    private final Map<String, Object> values = new LinkedHashMap<>();
+    private final Map<String, Value> values = new LinkedHashMap<>();
     private final Set<String> monotonic = new HashSet<>();
     private final Map<TimeMetric, long[]> histograms = new EnumMap<>(TimeMetric.class);
 
@@ -55,9 +64,16 @@ final class ServerStats {
         return name;
     }
 
-    /** Sets a value, which is a string, a {@code Long} or a list of strings. */
-    void put(final String counter, final Object value) {
-        values.put(counter, value);
+    void put(final String counter, final long value) {
+        values.put(counter, new Count(value));
+    }
+
+    void put(final String counter, final String value) {
+        values.put(counter, new Text(value));
+    }
+
+    void put(final String counter, final List<String> texts) {
+        values.put(counter, new Texts(texts));
     }
 
     /** Sets a value in a group. */
@@ -70,9 +86,8 @@ final class ServerStats {
         members(group).merge(counter, value, Long::sum);
     }
 
-    @SuppressWarnings("unchecked")
     private Map<String, Long> members(final String group) {
-        return (Map<String, Long>) values.computeIfAbsent(group, ignored -> new LinkedHashMap<String, Long>());
+        return ((Group) values.computeIfAbsent(group, _ -> new Group(new LinkedHashMap<>()))).members();
     }
 
     /** Sets the values of a histogram's slots. Only Prometheus is served them. */
@@ -91,13 +106,18 @@ final class ServerStats {
 
     /** Returns a value as text, or a dash if it is missing. */
     String text(final String counter) {
-        final Object value = values.get(counter);
-        return value == null ? "-" : value.toString();
+        return switch (values.get(counter)) {
+            case Count(long value) -> Long.toString(value);
+            case Text(String value) -> value;
+            case Texts(List<String> texts) -> texts.isEmpty() ? "none" : String.join(",", texts);
+            case Group(Map<String, Long> members) -> members.toString();
+            case null -> "-";
+        };
     }
 
     /** Returns a number, or the fallback if it is missing. */
     long number(final String counter, final long fallback) {
-        return values.get(counter) instanceof Long value ? value : fallback;
+        return values.get(counter) instanceof Count(long value) ? value : fallback;
     }
 
     /**
@@ -108,30 +128,25 @@ final class ServerStats {
     Map<String, String> lines(final boolean zeros) {
         final Map<String, String> lines = new LinkedHashMap<>();
         values.forEach((counter, value) -> {
-            if (value instanceof List<?> texts) {
-                lines.put(counter, texts.isEmpty() ? "none" : text(texts));
-            } else if (value instanceof Map<?, ?> members) {
-                members.forEach((member, count) -> {
-                    if (zeros || !count.equals(0L)) {
-                        lines.put(counter + " " + member, count.toString());
-                    }
-                });
-            } else if (zeros || !value.equals(0L)) {
-                lines.put(counter, value.toString());
+            switch (value) {
+                case Group(Map<String, Long> members) ->
+                    members.forEach((member, count) -> lines.put(counter + " " + member, count.toString()));
+                case Count _, Text _, Texts _ -> lines.put(counter, text(counter));
             }
         });
+        lines.values().removeIf(text -> !zeros && text.equals("0"));
         return lines;
     }
 
     /** Visits every numeric counter. */
     void numbers(final NumberVisitor visitor) {
         values.forEach((counter, value) -> {
-            if (value instanceof Map<?, ?> members) {
-                members.forEach((member, count) ->
-                        visitor.onNumber(counter, (String) member, (Long) count, monotonic.contains(counter)));
-            } else if (value instanceof Long number) {
-                visitor.onNumber(counter, "", number, monotonic.contains(counter));
-            }
+            final Map<String, Long> numbers = switch (value) {
+                case Count(long count) -> Map.of("", count);
+                case Group(Map<String, Long> members) -> members;
+                case Text _, Texts _ -> Map.of();
+            };
+            numbers.forEach((member, count) -> visitor.onNumber(counter, member, count, monotonic.contains(counter)));
         });
     }
 
@@ -139,17 +154,13 @@ final class ServerStats {
     Map<String, String> texts() {
         final Map<String, String> texts = new LinkedHashMap<>();
         values.forEach((counter, value) -> {
-            if (value instanceof List<?> list) {
-                texts.put(counter, text(list));
-            } else if (value instanceof String text) {
-                texts.put(counter, text);
+            switch (value) {
+                case Text(String text) -> texts.put(counter, text);
+                case Texts(List<String> list) -> texts.put(counter, String.join(",", list));
+                case Count _, Group _ -> {}
             }
         });
         return texts;
-    }
-
-    private static String text(final List<?> texts) {
-        return texts.stream().map(Object::toString).collect(Collectors.joining(","));
     }
 
     ObjectNode json() {
@@ -159,16 +170,10 @@ final class ServerStats {
         }
         values.forEach((counter, value) -> {
             switch (value) {
-                case Map<?, ?> members -> {
-                    final ObjectNode group = json.putObject(counter);
-                    members.forEach((member, count) -> group.put((String) member, (Long) count));
-                }
-                case List<?> texts ->
-                    json.set(
-                            counter,
-                            Json.strings(texts.stream().map(Object::toString).toList()));
-                case Long number -> json.put(counter, number);
-                default -> json.put(counter, value.toString());
+                case Count(long count) -> json.put(counter, count);
+                case Text(String text) -> json.put(counter, text);
+                case Texts(List<String> texts) -> json.set(counter, Json.strings(texts));
+                case Group(Map<String, Long> members) -> members.forEach(json.putObject(counter)::put);
             }
         });
         return json;

@@ -62,9 +62,9 @@ public final class MetricsReference {
         return counter.equals("errorLog")
                 || switch (role) {
                     case "gateway" ->
-                        MemberCounters.MONOTONIC.contains(counter)
-                                || isGatewayCounter(counter, GatewayCounter::isRising);
-                    case "sequencer" -> NodeCounters.MONOTONIC.contains(counter);
+                        RaftCounters.MONOTONIC.contains(counter) || isGatewayCounter(counter, GatewayCounter::isRising);
+                    case "sequencer" ->
+                        NodeCounters.MONOTONIC.contains(counter) || RaftCounters.MONOTONIC.contains(counter);
                     default -> ProxyStats.isMonotonic(counter);
                 };
     }

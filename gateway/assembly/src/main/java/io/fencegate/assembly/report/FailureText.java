@@ -19,15 +19,12 @@ public final class FailureText {
      */
     public static String reason(final Exception failure) {
         final Throwable cause = failure instanceof UncheckedIOException wrapper ? wrapper.getCause() : failure;
-        if (cause instanceof NoSuchFileException missing) {
-            return missing.getFile() + ": No such file or directory";
-        }
-        if (cause instanceof AccessDeniedException denied) {
-            return denied.getFile() + ": Permission denied";
-        }
-        final boolean hasReason =
-                cause instanceof FileSystemException file ? file.getReason() != null : cause.getMessage() != null;
-        return hasReason ? oneLine(cause.getMessage()) : describe(cause);
+        return switch (cause) {
+            case NoSuchFileException missing -> missing.getFile() + ": No such file or directory";
+            case AccessDeniedException denied -> denied.getFile() + ": Permission denied";
+            case FileSystemException file when file.getReason() == null -> describe(cause);
+            default -> cause.getMessage() == null ? describe(cause) : oneLine(cause.getMessage());
+        };
     }
 
     /** Returns the types and messages of a failure and its causes, on one line. */

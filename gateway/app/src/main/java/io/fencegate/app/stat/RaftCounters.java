@@ -8,8 +8,8 @@ import io.fencegate.cluster.maintenance.NodeState;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the cluster counters of a replicated gateway's member, under the names that a sequencer node's have. */
-final class MemberCounters {
+/** Reads the counters that a sequencer node and a gateway member both have, under the same names. Stateless. */
+final class RaftCounters {
     static final List<String> MONOTONIC = List.of("elections", "snapshotsFailed", "strangersHeard", "errors");
     private static final Map<Integer, String> NUMBERS = Map.of(
             AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID, "leadershipTerm",
@@ -23,21 +23,22 @@ final class MemberCounters {
             MaintenanceCounters.FOREIGN_STATUSES_TYPE_ID, "strangersHeard",
             MaintenanceCounters.ERRORS_TYPE_ID, "errors");
 
-    private MemberCounters() {}
+    private RaftCounters() {}
 
-    static void read(final CountersFile counters, final ServerStats member) {
+    /** Adds those of a server's counters. */
+    static void read(final CountersFile counters, final ServerStats server) {
         counters.forEach((typeId, key, label, value) -> {
             if (typeId == AeronCounters.CLUSTER_NODE_ROLE_TYPE_ID) {
-                member.put("nodeRole", Cluster.Role.get(value).name());
+                server.put("nodeRole", Cluster.Role.get(value).name());
             } else if (typeId == MaintenanceCounters.READINESS_TYPE_ID) {
                 final NodeState state = NodeState.ofCode(value);
-                member.put("readiness", state == null ? "code" + value : state.name());
+                server.put("readiness", state == null ? "code" + value : state.name());
             } else if (NUMBERS.containsKey(typeId)) {
-                member.put(NUMBERS.get(typeId), value);
+                server.put(NUMBERS.get(typeId), value);
             } else if (LatencyCounters.NAMES.containsKey(typeId)) {
-                member.put(LatencyCounters.NAMES.get(typeId), value);
+                server.put(LatencyCounters.NAMES.get(typeId), value);
             }
         });
-        MONOTONIC.forEach(member::markMonotonic);
+        MONOTONIC.forEach(server::markMonotonic);
     }
 }
