@@ -4,16 +4,13 @@ import io.fencegate.app.RootCommand;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.verification.capacity.CapacityCommand;
 import io.fencegate.verification.combined.CombinedCommand;
-import io.fencegate.verification.diskfull.DiskfullCommand;
+import io.fencegate.verification.crash.GatewayCommand;
 import io.fencegate.verification.flips.FlipsCommand;
 import io.fencegate.verification.floods.FloodsCommand;
-import io.fencegate.verification.hosts.HostsCommand;
-import io.fencegate.verification.kills.KillsCommand;
-import io.fencegate.verification.network.NetworkCommand;
-import io.fencegate.verification.network.resilience.ResilienceCommand;
+import io.fencegate.verification.hosts.NetworkCommand;
+import io.fencegate.verification.hosts.ServerCommand;
 import io.fencegate.verification.pods.ChartCommand;
 import io.fencegate.verification.powercut.PowercutCommand;
-import io.fencegate.verification.proxies.ProxiesCommand;
 import io.fencegate.verification.simulator.seeds.VerifyCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -48,15 +45,12 @@ public final class Verification extends RootCommand {
                                         .addSubcommand(new CapacityCommand(terminal))
                                         .addSubcommand(new ChartCommand(terminal))
                                         .addSubcommand(new CombinedCommand(terminal))
-                                        .addSubcommand(new DiskfullCommand(terminal))
                                         .addSubcommand(new FlipsCommand(terminal))
                                         .addSubcommand(new FloodsCommand(terminal))
-                                        .addSubcommand(new KillsCommand(terminal))
+                                        .addSubcommand(new GatewayCommand(terminal))
                                         .addSubcommand(new NetworkCommand(terminal))
                                         .addSubcommand(new PowercutCommand(terminal))
-                                        .addSubcommand(new ProxiesCommand(terminal))
-                                        .addSubcommand(new ResilienceCommand(terminal))
-                                        .addSubcommand(new HostsCommand(terminal)))
+                                        .addSubcommand(new ServerCommand(terminal)))
                         .addSubcommand(new VerifyCommand(terminal)),
                 terminal,
                 args);

@@ -12,7 +12,9 @@ import io.fencegate.verification.checker.live.Liveness;
 import io.fencegate.verification.checker.log.AppendedRecords;
 import io.fencegate.verification.checker.log.AtomicBatches;
 import io.fencegate.verification.checker.log.CompleteReads;
+import io.fencegate.verification.checker.log.StoredLogs;
 import io.fencegate.verification.checker.log.TakeOvers;
+import io.fencegate.verification.checker.record.CompleteJournal;
 import io.fencegate.verification.checker.record.Durable;
 import io.fencegate.verification.checker.record.ExactlyOnce;
 import io.fencegate.verification.checker.record.FenceOrder;
@@ -21,6 +23,7 @@ import io.fencegate.verification.checker.record.ReportedFences;
 import io.fencegate.verification.history.History;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Holds a history to every property that can be checked in one pass over it: the one entry for simulator, system tests and
@@ -62,6 +65,28 @@ public final class Properties {
         final List<Checker> checkers = safety(scope, findings);
         checkers.add(new Liveness(scope, boundNs, findings));
         Calls.tell(history, checkers);
+        return findings;
+    }
+
+    /**
+     * Checks safety for a history of real servers, which has the calls of every client and then the whole journal.
+     *
+     * @param hasKnownGrants selects the resources for S6, whose holders record the client ID of each acquire
+     */
+    public static Findings checkComplete(final History history, final Predicate<String> hasKnownGrants) {
+        final Findings findings = new Findings();
+        final HistoryScope scope = HistoryScope.of(history);
+        final List<Checker> checkers = safety(scope, findings);
+        checkers.removeIf(Forgery.class::isInstance);
+        checkers.add(new CompleteJournal(scope, findings));
+        checkers.add(new StoredLogs(findings));
+        Calls.tell(history, checkers);
+
+        final History known = new History(history.header());
+        history.events().stream()
+                .filter(event -> hasKnownGrants.test(event.resource()))
+                .forEach(known::add);
+        Calls.tell(known, List.of(new Forgery(scope, findings)));
         return findings;
     }
 

@@ -40,8 +40,8 @@ enum Flood {
         return description;
     }
 
-    /** Its name on the command line. @return in lower case */
-    String title() {
+    @Override
+    public String toString() {
         return Faults.nameOf(this);
     }
 }

@@ -8,7 +8,7 @@ import io.fencegate.codecs.wire.OpenEncoder;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
 import io.fencegate.verification.harness.Await;
-import io.fencegate.verification.harness.load.GrantIssuer;
+import io.fencegate.verification.harness.client.GrantIssuer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.Random;

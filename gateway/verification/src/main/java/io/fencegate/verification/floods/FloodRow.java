@@ -56,7 +56,7 @@ record FloodRow(
         return String.format(
                 Locale.ROOT,
                 "| %s: %s | %,d | %.0f / %.0f us | %.0f / %.0f us | %s%.2f%s (%.2f to %.2f) | +%,d records | %+d MB | %s |",
-                flood.title(),
+                flood.toString(),
                 flood.description(),
                 sent,
                 medianNs(false, 50),
@@ -81,7 +81,7 @@ record FloodRow(
         final ObjectNode refusals = Json.object();
         refused.forEach((verdict, count) -> refusals.put(verdict.name(), count));
         return Json.object()
-                .put("flood", flood.title())
+                .put("flood", flood.toString())
                 .put("sent", sent)
                 .put("p50AloneNs", Math.round(medianNs(false, 50) * NANOS_PER_MICRO))
                 .put("p99AloneNs", Math.round(medianNs(false, 99) * NANOS_PER_MICRO))

@@ -2,7 +2,7 @@ package io.fencegate.verification.floods;
 
 import io.aeron.Aeron;
 import io.fencegate.app.process.LineMessage;
-import io.fencegate.verification.harness.load.GrantIssuer;
+import io.fencegate.verification.harness.client.GrantIssuer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

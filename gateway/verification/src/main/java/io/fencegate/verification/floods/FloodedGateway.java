@@ -1,16 +1,17 @@
 package io.fencegate.verification.floods;
 
-import io.aeron.Aeron;
+import io.fencegate.app.process.ChildProcess;
 import io.fencegate.app.process.LineMessage;
 import io.fencegate.app.process.WorkerProcess;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.harness.Paired;
 import io.fencegate.storage.Threading;
 import io.fencegate.verification.harness.Await;
-import io.fencegate.verification.harness.deployment.ClassPathDeployment;
-import io.fencegate.verification.harness.load.GrantIssuer;
-import io.fencegate.verification.harness.server.SupervisedServer;
-import java.nio.file.Path;
+import io.fencegate.verification.harness.client.GrantIssuer;
+import io.fencegate.verification.harness.deployment.GatewayHost;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
+import io.fencegate.verification.harness.host.Installation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,33 +31,24 @@ final class FloodedGateway implements AutoCloseable {
     private static final long WARMUP_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long WARMUP_BLOCK_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
-    private final SupervisedServer gateway;
+    private final GatewayHost host;
     private final WorkerProcess flooder;
-    private final Aeron aeron;
     private final Neighbour neighbour;
     private long serial = 1;
 
-    /**
-     * Starts the processes.
-     *
-     * @param deployment that ends them
-     */
-    FloodedGateway(final ClassPathDeployment deployment) {
-        final Path keyFile = deployment.keyFile();
-        final SupervisedServer driver = deployment.server("driver", "driver");
-        driver.start();
-        driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY);
-        gateway = deployment.server(
-                "gateway",
-                "gateway",
-                "--floor",
-                0,
-                deployment.options(Map.of(Settings.FENCES_CAPACITY.name(), Integer.toString(FENCES_MAX))));
-        gateway.start();
-        final String aeronDirectory = gateway.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY);
-        aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));
-        neighbour = new Neighbour(aeronDirectory, new GrantIssuer(keyFile));
-        flooder = deployment.processes().startWorker("stranger", FloodWorker.class, aeronDirectory, keyFile.toString());
+    /** Starts the processes. */
+    FloodedGateway(final Installation.Kind kind) {
+        host = new GatewayHost(kind, Map.of(Settings.FENCES_CAPACITY.name(), Integer.toString(FENCES_MAX)));
+        final PackagedDeployment deployment = host.deployment();
+        host.begin(DataDirectory.journal(deployment.root()));
+        Await.until("the gateway to be ready", host::isReady);
+        neighbour = new Neighbour(host.aeronDirectory(), new GrantIssuer(deployment.keyFile()));
+        final List<String> main = List.of(
+                FloodWorker.class.getName(),
+                host.aeronDirectory(),
+                deployment.keyFile().toString());
+        final ChildProcess process = ChildProcess.start("flooder", deployment.logs(), ChildProcess.flags(), main);
+        flooder = new WorkerProcess(process, LineMessage.parse(process.await(TimeUnit.MINUTES.toMillis(1))));
     }
 
     /**
@@ -65,7 +57,7 @@ final class FloodedGateway implements AutoCloseable {
      * @throws io.fencegate.app.cli.CommandException USAGE if this user may not do that
      */
     void prioritiseGateway() {
-        Scheduling.runFirst(gateway.process().pid(), Threading.EVENT_LOOP);
+        Scheduling.runFirst(host.gateway().process().pid(), Threading.EVENT_LOOP);
         Scheduling.runLast(flooder.process().pid(), FloodWorker.THREAD);
     }
 
@@ -122,11 +114,11 @@ final class FloodedGateway implements AutoCloseable {
     }
 
     private GatewayFigures figures() {
-        return GatewayFigures.read(aeron.countersReader(), gateway.process().pid());
+        return GatewayFigures.read(host.counters(), host.gateway().process().pid());
     }
 
     @Override
     public void close() {
-        CloseHelper.closeAll(neighbour, aeron);
+        CloseHelper.closeAll(neighbour, flooder.process(), host);
     }
 }

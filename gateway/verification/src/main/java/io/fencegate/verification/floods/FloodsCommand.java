@@ -2,12 +2,11 @@ package io.fencegate.verification.floods;
 
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.output.Terminal;
+import io.fencegate.verification.harness.Faults;
 import io.fencegate.verification.harness.TestCommand;
-import io.fencegate.verification.harness.deployment.ClassPathDeployment;
-import java.util.Arrays;
+import io.fencegate.verification.harness.host.Installation;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -62,10 +61,10 @@ public final class FloodsCommand extends TestCommand {
 
     @Override
     public Integer call() {
-        final List<Flood> floods = chosen();
+        requirePositive("the number of blocks", "--blocks", blocks);
+        final List<Flood> floods = Faults.select("--flood", names, List.of(Flood.values()));
         printNotice("starting a media driver, a gateway and a hostile client ...");
-        try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-floods-");
-                FloodedGateway gateway = new FloodedGateway(deployment)) {
+        try (FloodedGateway gateway = new FloodedGateway(Installation.Kind.AS_SHIPPED)) {
             if (isLendingCores) {
                 gateway.prioritiseGateway();
             }
@@ -79,17 +78,5 @@ public final class FloodsCommand extends TestCommand {
             }
         }
         return ExitCode.DONE.code();
-    }
-
-    private List<Flood> chosen() {
-        final List<Flood> chosen = Arrays.stream(Flood.values())
-                .filter(flood -> names.isEmpty() || names.contains(flood.title()))
-                .toList();
-        if (blocks < 1 || !names.isEmpty() && chosen.size() != names.size()) {
-            throw usage("invalid options: --flood " + String.join(",", names) + " --blocks " + blocks
-                    + "; use at least 1 block and choose floods from "
-                    + Arrays.stream(Flood.values()).map(Flood::title).collect(Collectors.joining(", ")));
-        }
-        return chosen;
     }
 }

@@ -3,7 +3,7 @@ package io.fencegate.verification.floods;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.verification.harness.load.GrantIssuer;
+import io.fencegate.verification.harness.client.GrantIssuer;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -5,6 +5,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.client.error.OffsetMismatchException;
 import java.util.Random;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /** Checks that several workloads make, and the way to report a failed one. */
 public final class Checks {
@@ -13,6 +14,13 @@ public final class Checks {
     /** Returns the exception with which a command exits with 4. */
     public static CommandException violation(final String problem) {
         return new CommandException(ExitCode.VIOLATION, problem);
+    }
+
+    /** Throws a VIOLATION unless a condition holds. */
+    public static void require(final boolean condition, final Supplier<String> problem) {
+        if (!condition) {
+            throw violation(problem.get());
+        }
     }
 
     /** Checks that a conditional write at a random wrong offset is refused with the resource's next offset. */

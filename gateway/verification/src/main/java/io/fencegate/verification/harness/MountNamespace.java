@@ -26,10 +26,14 @@ public final class MountNamespace {
     private static final List<String> UNSHARE = List.of("unshare", "--mount", "--propagation", "private");
     private static final List<Path> DEVICES = List.of(Path.of("/dev/fuse"), Path.of("/dev/loop-control"));
 
-    /** The command is the first process of a PID namespace, so the kernel kills all servers when it ends. */
-    private static final List<String> ISOLATED = List.of("--net", "--pid", "--fork", "--kill-child", "--mount-proc");
+    /**
+     * The kernel kills all servers when the first process of the PID namespace ends. That is a shell which waits for the
+     * command, because it could not be paused itself.
+     */
+    private static final List<String> ISOLATED =
+            List.of("--net", "--pid", "--fork", "--kill-child", "--mount-proc", "sh", "-c", "\"$@\"; exit $?", "sh");
 
-    /** The heap holds the whole history. A performance data file would be named after PID 1 and collide. */
+    /** The heap holds the whole history. A performance data file would be named after PID 2 and collide. */
     private static final List<String> ISOLATED_JVM_FLAGS =
             List.of("-Xmx4g", "-XX:-UsePerfData", "-XX:TieredStopAtLevel=1");
 
@@ -73,7 +77,7 @@ public final class MountNamespace {
      * @throws CommandException USAGE if it was started in another way
      */
     static void enterIsolated() {
-        if (ProcessHandle.current().pid() != 1) {
+        if (ProcessHandle.current().pid() != 2) {
             throw new CommandException(ExitCode.USAGE, "--inside is for internal use; leave it out");
         }
         endWithParent();

@@ -61,6 +61,20 @@ public final class Event {
         return new EventBuilder(atNs, actor, kind);
     }
 
+    /** Returns a copy of a journal's record, or of another event without a call, at another time and with another kind. */
+    public Event as(final long otherNs, final EventKind otherKind) {
+        return at(otherNs, actor, otherKind)
+                .resource(resource)
+                .clientId(clientId)
+                .token(token)
+                .sequence(sequence)
+                .crc(crc)
+                .record(generation, position)
+                .offset(offset)
+                .word(word)
+                .build();
+    }
+
     /** When it was observed. @return nanoseconds since the history's beginning */
     public long atNs() {
         return atNs;

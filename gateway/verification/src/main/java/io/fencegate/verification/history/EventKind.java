@@ -127,7 +127,15 @@ public enum EventKind {
     CEILING_APPLIED,
 
     /** The sequencer got an acquire again, so late that it may have forgotten the first copy: resource, clientId. */
-    ACQUIRE_REPEATED_LATE;
+    ACQUIRE_REPEATED_LATE,
+    /** The journal holds the start of a generation at the end: token (its floor). */
+    JOURNALED_FLOOR,
+    /** The journal holds this trim at the end: resource, token, offset (the lowest that stays readable). */
+    JOURNALED_TRIM,
+    /** A holder's trim was acknowledged: resource, token, offset (it has trimmed at least up to there). */
+    TRIM_ACKNOWLEDGED,
+    /** A standby has taken over: resource, token, crc (its state, which is a digest of the records that it applied). */
+    STATE_BUILT;
 
     private static final String CALLED = "_CALLED";
     private static final String ENDED = "_ENDED";

@@ -3,74 +3,79 @@ package io.fencegate.verification.history;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 
-/**
- * Adds to a history what a journal holds when all is over, read as an auditor reads it: whether its gateway runs or not.
- *
- * <p>One thread.
- */
+/** Turns the records of a journal into events. It reads as an auditor does, whether or not the gateway runs. One thread. */
 public final class JournalEvents {
+    /** The actor of the events that {@link #of} returns. */
+    public static final String GATEWAY = "gateway";
+
     private final Map<Integer, String> names = new HashMap<>();
-    private final History history;
+    private final Consumer<Event> sink;
     private final String gateway;
     private final long atNs;
-    private final Predicate<String> wanted;
 
-    private JournalEvents(
-            final History history, final String gateway, final long atNs, final Predicate<String> wanted) {
-        this.history = history;
+    private JournalEvents(final Consumer<Event> sink, final String gateway, final long atNs) {
+        this.sink = sink;
         this.gateway = gateway;
         this.atNs = atNs;
-        this.wanted = wanted;
     }
 
-    /**
-     * Reads a journal to its end.
-     *
-     * @param history that is added to
-     * @param journal its folder
-     * @param gateway the actor of the events
-     * @param atNs their time, not before the last event of the history
-     * @param wanted tells which resources are of interest
-     */
-    public static void add(
-            final History history,
-            final Path journal,
-            final String gateway,
-            final long atNs,
-            final Predicate<String> wanted) {
-        final JournalEvents events = new JournalEvents(history, gateway, atNs, wanted);
-        history.add(events.at(EventKind.JOURNAL_READ));
-        Journals.read(journal, events::onRecord);
+    /** Returns the fences, writes, trims, reclaims and floors of a journal, at time 0. A snapshot's chunk has a word. */
+    public static List<Event> of(final Path journal) {
+        final List<Event> all = new ArrayList<>();
+        final JournalEvents events = new JournalEvents(all::add, GATEWAY, 0);
+        all.add(events.at(EventKind.JOURNAL_READ).build());
+        Journals.read(journal, events::onAnyRecord);
+        return all;
     }
 
-    /** Returns a handler that adds the events of all resources. The caller adds {@link EventKind#JOURNAL_READ}. */
+    /** Returns a handler that adds only fences and writes. The caller adds {@link EventKind#JOURNAL_READ}. */
     public static RecordHandler handler(final History history, final String gateway, final long atNs) {
-        return new JournalEvents(history, gateway, atNs, resource -> true)::onRecord;
+        final JournalEvents events = new JournalEvents(history::add, gateway, atNs);
+        return record -> events.onFenceOrWrite(record, "");
     }
 
-    private void onRecord(final RecordView record) {
+    private void onAnyRecord(final RecordView record) {
+        switch (record.kind()) {
+            case GENERATION_STARTED ->
+                sink.accept(at(EventKind.JOURNALED_FLOOR).token(record.token()).build());
+            case FENCE_RECLAIMED ->
+                sink.accept(at(EventKind.FENCE_RECLAIMED).token(record.token()).build());
+            case RESOURCE_TRIMMED -> add(record, at(EventKind.JOURNALED_TRIM).offset(record.offsetTrimmed()));
+            case WRITE_ACCEPTED ->
+                onFenceOrWrite(record, (record.flags() & RecordView.FLAG_CHUNK) == 0 ? "" : Words.CHUNK);
+            default -> onFenceOrWrite(record, "");
+        }
+    }
+
+    private void onFenceOrWrite(final RecordView record, final String word) {
         if (record.kind() == RecordView.Kind.FENCE_RAISED) {
             names.put(record.handle(), Journals.nameOf(record));
             add(record, at(EventKind.JOURNALED_FENCE).clientId(record.clientId()));
         } else if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
             add(
                     record,
-                    at(EventKind.JOURNALED_WRITE).sequence(record.sequence()).crc(record.payloadCrc()));
+                    at(EventKind.JOURNALED_WRITE)
+                            .sequence(record.sequence())
+                            .crc(record.payloadCrc())
+                            .word(word));
         }
     }
 
     private void add(final RecordView record, final EventBuilder event) {
         final String resource = names.get(record.handle());
         if (resource == null) {
-            throw new IllegalStateException("a write stands before its fence: position=" + record.position());
+            throw new IllegalStateException("a record precedes its fence: position=" + record.position());
         }
-        if (wanted.test(resource)) {
-            history.add(event.resource(resource).token(record.token()).record(record.generation(), record.position()));
-        }
+        sink.accept(event.resource(resource)
+                .token(record.token())
+                .record(record.generation(), record.position())
+                .build());
     }
 
     private EventBuilder at(final EventKind kind) {

@@ -23,18 +23,18 @@ record Change(
     static final List<String> REPLACE_STEPS = List.of("switch", "stop", "join");
 
     /** Names the current hosts only if none of them stays, as the manual does. */
-    static Change resize(final List<Member> before, final List<Member> after) {
+    static Change resize(final Hosts hosts, final List<Member> before, final List<Member> after) {
         final List<String> arguments = after.stream().anyMatch(before::contains)
-                ? List.of("resize", Hosts.listOf(after))
-                : List.of("resize", Hosts.listOf(after), "--members", Hosts.listOf(before));
+                ? List.of("resize", hosts.listOf(after))
+                : List.of("resize", hosts.listOf(after), "--members", hosts.listOf(before));
         return new Change(
                 before.size() + "-to-" + after.size(), List.copyOf(before), after, RESIZE_STEPS, "RESIZED", arguments);
     }
 
     /** The lists differ in one slot. */
-    static Change replace(final String name, final List<Member> before, final List<Member> after) {
+    static Change replace(final Hosts hosts, final String name, final List<Member> before, final List<Member> after) {
         final List<String> arguments =
-                List.of("replace", Hosts.listOf(without(before, after)), Hosts.listOf(without(after, before)));
+                List.of("replace", hosts.listOf(without(before, after)), hosts.listOf(without(after, before)));
         return new Change(name, List.copyOf(before), after, REPLACE_STEPS, "REPLACED", arguments);
     }
 

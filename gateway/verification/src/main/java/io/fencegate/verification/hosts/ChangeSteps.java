@@ -1,13 +1,14 @@
 package io.fencegate.verification.hosts;
 
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.output.Terminal;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.host.Network;
+import io.fencegate.verification.harness.server.Role;
 import io.fencegate.verification.harness.server.Supervisor;
+import io.fencegate.verification.harness.workload.ClusterRun;
 import io.fencegate.verification.harness.workload.ClusterWorkload;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,29 +28,24 @@ final class ChangeSteps {
     private final Hosts hosts;
     private final List<Member> servers;
     private final Supervisor supervisor;
-    private final StatusWatch watch;
     private final ClusterWorkload workload;
     private final Holders holders;
-    private final Terminal terminal;
+    private final ClusterRun run;
+    private final List<String> killSteps;
     private final Random random;
     private int changes;
     private int kills;
     private long pauseMaxMs;
 
-    ChangeSteps(
-            final Hosts hosts,
-            final ClusterWorkload workload,
-            final Holders holders,
-            final Terminal terminal,
-            final Random random) {
+    ChangeSteps(final Hosts hosts, final ClusterRun run, final Holders holders, final List<String> killSteps) {
         this.hosts = hosts;
-        this.workload = workload;
+        this.run = run;
         this.holders = holders;
-        this.terminal = terminal;
-        this.random = random;
+        this.killSteps = killSteps;
+        workload = run.workload();
+        random = run.random();
         servers = hosts.servers();
-        supervisor = hosts.deployment().supervisor();
-        watch = new StatusWatch(hosts);
+        supervisor = run.supervisor();
     }
 
     /** From one host to 3, two replacements, then to 5 and back to 3. The holders must keep their locks. */
@@ -65,22 +61,22 @@ final class ChangeSteps {
         complete(resize(3, 0));
     }
 
-    /** Kills the command at each of these steps of each change, and runs it again. */
-    void killCommand(final List<String> steps) {
-        steps.forEach(step -> changeWithKills(step, (change, command) -> {
+    /** Kills the command at each chosen step of each change, and runs it again. */
+    void killCommand() {
+        killSteps.forEach(step -> changeWithKills(step, (change, command) -> {
             command.process().kill();
-            terminal.printNotice(change + ": killed the command in step " + lastStepOf(command));
+            run.notice(change + ": killed the command in step " + lastStepOf(command));
         }));
     }
 
-    /** Kills any old or new host at each of these steps of each change, starts it, and runs the command again. */
-    void killHost(final List<String> steps) {
-        steps.forEach(step -> changeWithKills(step, (change, command) -> {
+    /** Kills any old or new host at each chosen step of each change, starts it, and runs the command again. */
+    void killHost() {
+        killSteps.forEach(step -> changeWithKills(step, (change, command) -> {
             final List<Member> running =
                     change.all().stream().filter(Member::isAlive).toList();
             final Member victim = running.get(random.nextInt(running.size()));
             victim.kill();
-            terminal.printNotice(change + ": killed " + victim + " in step " + lastStepOf(command));
+            run.notice(change + ": killed " + victim + " in step " + lastStepOf(command));
             victim.start();
             hosts.awaitResponse(victim);
         }));
@@ -114,15 +110,14 @@ final class ChangeSteps {
     /** The last hosts stay, so that they change their slots, and no host of the clients' URL is left in the end. */
     private Change resize(final int kept, final int added) {
         final List<Member> stay = servers.subList(servers.size() - kept, servers.size());
-        return Change.resize(servers, hosts.startNew(stay, kept, added));
+        return Change.resize(hosts, servers, hosts.startNew(stay, kept, added));
     }
 
     private Change replace(final String name) {
         final List<Member> stay = new ArrayList<>(servers);
-        final int slot =
-                random.nextBoolean() ? watch.awaitHealthy().leaderOf(Status.GATEWAY) : random.nextInt(servers.size());
+        final int slot = random.nextBoolean() ? run.leaderOf(Role.GATEWAY) : random.nextInt(servers.size());
         stay.remove(slot);
-        return Change.replace(name, servers, hosts.startNew(stay, slot, 1));
+        return Change.replace(hosts, name, servers, hosts.startNew(stay, slot, 1));
     }
 
     private void replaceDeadHost() {
@@ -147,7 +142,7 @@ final class ChangeSteps {
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs);
         final long pauseMs = end(change, command);
         pauseMaxMs = Math.max(pauseMaxMs, pauseMs);
-        terminal.printNotice(change + ": commandMs=" + tookMs + " pauseMs=" + pauseMs);
+        run.notice(change + ": commandMs=" + tookMs + " pauseMs=" + pauseMs);
     }
 
     private void interrupt(final Change change, final String step, final BiConsumer<Change, Invocation> kill) {
@@ -168,7 +163,7 @@ final class ChangeSteps {
             }
             command = hosts.deployment().finish(hosts.startCommand(change));
         } while (++reruns < RERUNS_MAX && command.process().exitCode() == ExitCode.NOT_REACHABLE.code());
-        terminal.printNotice(change + ": reruns=" + reruns + " pauseMs=" + end(change, command));
+        run.notice(change + ": reruns=" + reruns + " pauseMs=" + end(change, command));
     }
 
     /** Polls faster than the supervisor, because some steps take only milliseconds. */
@@ -219,7 +214,7 @@ final class ChangeSteps {
         changes++;
         final List<Member> before = change.before();
         hosts.onChanged(change.after());
-        watch.awaitHealthy();
+        hosts.awaitHealthy();
         workload.awaitService();
         holders.awaitWrites();
         supervisor.await(
@@ -228,10 +223,10 @@ final class ChangeSteps {
         final long pauseMs = holders.takeGapMaxMs();
         expectRefusal(change.leaving());
         for (final Member host : change.leaving()) {
-            workload.beforeDestroying(host.toString(), Hosts.journalOf(host, before));
+            run.replicas().beforeDestroying(host.toString(), Hosts.journalOf(host, before));
             hosts.discard(host);
         }
-        workload.mark();
+
         workload.awaitProgress();
         return pauseMs;
     }
@@ -239,7 +234,7 @@ final class ChangeSteps {
     /** They start together, because they may be a majority of the old list. */
     private void expectRefusal(final List<Member> removed) {
         for (final Member host : removed) {
-            host.takeExits();
+
             host.tolerate(ExitCode.USAGE);
             host.start();
         }

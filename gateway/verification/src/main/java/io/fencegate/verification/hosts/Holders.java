@@ -9,10 +9,10 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.deployment.SecretRotation;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.server.Supervisor;
 import io.fencegate.verification.harness.workload.ClusterWorkload;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,17 +25,17 @@ import java.util.concurrent.locks.LockSupport;
  * them.
  */
 final class Holders {
-    static final String PRINCIPAL = "holder";
+    private static final String PRINCIPAL = "holder";
     static final Path LOGIN = MountNamespace.ROOT.resolve("holder.login");
 
     private static final long PACE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long SILENCE_MAX_MS = 60_000;
     private static final int PROGRESS_WRITES = 10;
 
-    private final HolderTracker java = new HolderTracker("held-by-java");
-    private final HolderTracker python = new HolderTracker("held-by-python");
-    private final HolderTracker direct = new HolderTracker("held-over-udp");
-    private final List<HolderTracker> trackers = new ArrayList<>(List.of(java, python));
+    private final HolderTracker java;
+    private final HolderTracker python;
+    private final HolderTracker direct;
+    private final List<HolderTracker> trackers = new ArrayList<>();
     private final Hosts hosts;
     private final ClusterWorkload workload;
     private final Supervisor supervisor;
@@ -46,6 +46,9 @@ final class Holders {
         this.interpreter = interpreter;
         this.hosts = hosts;
         this.workload = workload;
+        java = new HolderTracker("held-by-java", workload.history());
+        python = new HolderTracker("held-by-python", workload.history());
+        direct = new HolderTracker("held-over-udp", workload.history());
         supervisor = hosts.deployment().supervisor();
     }
 
@@ -62,6 +65,10 @@ final class Holders {
 
     /** Returns once both write. They release their locks when the workload's clients stop. */
     void start() {
+        hosts.changeCredentials("add", PRINCIPAL, "--client", LOGIN);
+        hosts.allow(PRINCIPAL);
+        supervisor.sleep(SecretRotation.RELOAD_MS);
+        trackers.addAll(List.of(java, python));
         final Path checkout = Installation.checkout();
         final List<String> command = List.of(
                 "env",
@@ -105,25 +112,22 @@ final class Holders {
         }
     }
 
-    /** Compares the writes of the stopped holders with a journal, adds the counts to a summary, and returns the violations.
-     * The workload's own checks leave them out afterwards. */
-    List<String> check(final Path journal, final ResultLine summary) {
-        summary.with("javaWrites", java.writes())
-                .with("pythonWrites", python.writes())
-                .with("udpWrites", direct.writes())
-                .with(
-                        "holderTimeouts",
-                        trackers.stream().mapToInt(HolderTracker::timeouts).sum())
-                .with(
-                        "holderFailures",
-                        trackers.stream().mapToInt(HolderTracker::failures).sum())
-                .with(
-                        "holderGapMaxMs",
-                        trackers.stream().map(HolderTracker::gapMaxMs).reduce(0L, Math::max));
-        trackers.forEach(tracker -> workload.leaveOut(tracker.resource(), tracker.tokensIn(journal)));
-        return trackers.stream()
-                .flatMap(tracker -> tracker.compare(journal).stream())
-                .toList();
+    /** Adds the counts to a summary, if they have run. */
+    void summarize(final ResultLine summary) {
+        if (areStarted()) {
+            summary.with("javaWrites", java.writes())
+                    .with("pythonWrites", python.writes())
+                    .with("udpWrites", direct.writes())
+                    .with(
+                            "holderTimeouts",
+                            trackers.stream().mapToInt(HolderTracker::timeouts).sum())
+                    .with(
+                            "holderFailures",
+                            trackers.stream().mapToInt(HolderTracker::failures).sum())
+                    .with(
+                            "holderGapMaxMs",
+                            trackers.stream().map(HolderTracker::gapMaxMs).reduce(0L, Math::max));
+        }
     }
 
     private void startInJava(final HolderTracker tracker, final String url) {
@@ -141,7 +145,7 @@ final class Holders {
         try (HeldLock held = gate.lock(tracker.resource()).acquire()) {
             while (workload.clients().isRunning()) {
                 try {
-                    held.write(tracker.next().getBytes(StandardCharsets.UTF_8));
+                    held.write(tracker.next());
                     tracker.onAcknowledged(held.token());
                 } catch (final NotReachableException unanswered) {
                     tracker.onUnanswered(unanswered.toString());

@@ -1,69 +1,221 @@
 package io.fencegate.verification.hosts;
 
+import io.fencegate.app.cli.ExitCode;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.connection.ConnectionString;
+import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.harness.SelfSigned;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.MountNamespace;
+import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.client.ProxyTunnel;
+import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import io.fencegate.verification.harness.deployment.SecretRotation;
+import io.fencegate.verification.harness.host.Clock;
 import io.fencegate.verification.harness.host.Disk;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.host.SyncDelay;
-import io.fencegate.verification.harness.workload.ClusterWorkload;
+import io.fencegate.verification.harness.server.Metrics;
+import io.fencegate.verification.harness.server.Role;
+import io.fencegate.verification.harness.workload.TestedCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The hosts, and the commands of docs/operate/cluster.md. They end with the caller's namespaces. Not thread-safe. */
-final class Hosts {
+final class Hosts implements TestedCluster {
     /** The name in the proxies' certificate. */
-    static final String PROXY_NAME = "gate.example.com";
+    private static final String PROXY_NAME = "gate.example.com";
 
-    static final Path CERTIFICATE = MountNamespace.ROOT.resolve("tls.crt");
+    private static final Path CERTIFICATE = MountNamespace.ROOT.resolve("tls.crt");
     static final Path LOGIN = MountNamespace.ROOT.resolve("app.login");
     static final int CONTROL_PORT = 13112;
 
     private static final int PROXY_PORT = 7379;
     private static final int STATUS_PORT = 13110;
+    private static final int METRICS_PORT = 13111;
     private static final int CONNECT_TIMEOUT_MS = 200;
+    private static final long STATUS_INTERVAL_MS = 250;
+    /** Several times as long as a cluster takes to form, once all its hosts run. */
+    private static final long EMPTY_WAIT_MS = 3_000;
+
     private static final Path SECRET = MountNamespace.ROOT.resolve("cluster.secret");
     private static final Path KEY = MountNamespace.ROOT.resolve("tls.key");
 
-    private final Network network = new Network(0);
+    private final Map<Integer, Clock> clocks = new HashMap<>();
+    private final Network network;
     private final List<Member> servers = new ArrayList<>();
     private final PackagedDeployment deployment;
-    private final Installation current;
+    private final List<String> settings;
+    private final Path images;
+    private final boolean hasFakeClocks;
     private Installation installation;
 
     /**
-     * Creates the hosts with empty disks, and a certificate. Their syncs obey {@link SyncDelay} if that is asked for.
+     * Gives the network's hosts empty disks, and creates a certificate.
      *
-     * @param first the release that creates the cluster, and runs on each host until it is upgraded
+     * @param settings further settings of all hosts, by name
+     * @param images the directory for the disks' images, or null for tmpfs
      */
-    Hosts(final Installation current, final Installation first, final int count, final boolean delaysSyncs) {
-        this.current = current;
-        installation = first;
-        deployment = new PackagedDeployment(current, MountNamespace.ROOT, false);
-        final String everyAddress =
-                addressesOf(IntStream.range(0, Network.CLIENTS).boxed().toList());
-        SelfSigned.create(MountNamespace.ROOT, "DNS:" + PROXY_NAME + ",IP:" + everyAddress.replace(",", ",IP:"));
-        if (delaysSyncs) {
+    Hosts(
+            final PackagedDeployment deployment,
+            final Network network,
+            final HostsCommand.Plan plan,
+            final Map<String, String> settings,
+            final Path images) {
+        this.deployment = deployment;
+        this.network = network;
+        this.images = images;
+        this.settings =
+                settings.entrySet().stream().map(setting -> "--set=" + setting).toList();
+        hasFakeClocks = plan.has(FaultKind.CLOCK_STEP::equals);
+        installation = plan.release() == null
+                ? deployment.installation()
+                : new Installation(
+                        MountNamespace.ROOT.resolve("release"), plan.release(), Installation.Kind.AS_SHIPPED);
+        SelfSigned.create(
+                MountNamespace.ROOT,
+                IntStream.range(0, Network.CLIENTS)
+                        .mapToObj(host -> ",IP:" + network.address(host))
+                        .collect(Collectors.joining("", "DNS:" + PROXY_NAME, "")));
+        if (plan.has(FaultKind::delaysSyncs)) {
             SyncDelay.build();
         }
-        servers.addAll(create(List.of(), 0, count));
+        servers.addAll(
+                create(List.of(), 0, IntStream.range(0, plan.size()).boxed().toList()));
     }
 
-    PackagedDeployment deployment() {
+    /** The six commands, with the hosts in reverse order, and a client that comes too early. */
+    @Override
+    public void create() {
+        runOn(0, "server", "secret", SECRET.toString(), "--client=" + LOGIN).requireSuccess();
+        servers.reversed().forEach(Member::start);
+        final List<String> waiting = Collections.nCopies(servers.size(), servers.size() == 1 ? "STARTING" : "WAITING");
+        awaitStatus("empty hosts", status -> status.of(Role.SEQUENCER, "state").equals(waiting));
+        final Invocation early = deployment.start(
+                "acquire",
+                "early",
+                "--url",
+                "fencegate://" + listOf(servers) + "?gateway=none",
+                "--credentials",
+                SECRET,
+                "--timeout",
+                "3m");
+        deployment.supervisor().sleep(EMPTY_WAIT_MS);
+        final Status status = Status.of(this);
+        Checks.require(
+                status.exitCode() == ExitCode.NOT_REACHABLE.code()
+                        && status.of(Role.SEQUENCER, "state").equals(waiting),
+                () -> "hosts have formed a cluster before its creation: " + status);
+        createCluster().requireSuccess();
+        deployment.finish(early).requireSuccess();
+        deployment.supervisor().start(servers);
+        allow(PRINCIPAL);
+        Checks.require(
+                createCluster().process().exitCode() == ExitCode.REFUSED.code(), () -> "the cluster was created twice");
+    }
+
+    private Invocation createCluster() {
+        return runOn(0, "server", "create", "--members", listOf(servers), "--dir=" + directory(0));
+    }
+
+    @Override
+    public ClientConfig clientConfig(final String aeronDirectory) {
+        final String nodes = ConnectionString.parse(url()).sequencerEndpoints().orElseThrow();
+        return ClientConfig.of(aeronDirectory)
+                .withSequencer(nodes, network.clientEgress())
+                .withGateway(GatewayDiscovery.channelOf(nodes, Duration.ofMinutes(1)))
+                .withCredentials(
+                        PRINCIPAL, Shell.output("cat", LOGIN.toString()).split(":")[1]);
+    }
+
+    @Override
+    public ProxyTunnel openTunnel() {
+        final byte[] certificate = Shell.output("cat", CERTIFICATE.toString()).getBytes(StandardCharsets.US_ASCII);
+        return new ProxyTunnel(certificate, PROXY_NAME, Shell.output("cat", LOGIN.toString()));
+    }
+
+    @Override
+    public List<Metrics> metrics(final Role role) {
+        return servers.stream()
+                .filter(host -> !host.isDown())
+                .map(host -> Metrics.at(network.name(host.id()) + ":" + METRICS_PORT))
+                .toList();
+    }
+
+    @Override
+    public void awaitHealthy() {
+        awaitHealthyStatus();
+    }
+
+    Status awaitHealthyStatus() {
+        deployment.await("all hosts to be ready", () -> servers.stream().allMatch(Member::isReady));
+        return awaitStatus(
+                "a healthy cluster", status -> status.exitCode() == 0 && status.canLoseHost() == servers.size() > 1);
+    }
+
+    /** Waits for {@code fencegate status} to show a state. */
+    Status awaitStatus(final String what, final Predicate<Status> isExpected) {
+        final Status[] last = {null};
+        deployment.supervisor().awaitEach("the status to show " + what, () -> {
+            last[0] = Status.of(this);
+            if (isExpected.test(last[0])) {
+                return List.of();
+            }
+            deployment.supervisor().sleep(STATUS_INTERVAL_MS);
+            return List.of("change from " + last[0]);
+        });
+        return last[0];
+    }
+
+    @Override
+    public Path journal(final int member) {
+        return journalOf(servers.get(member), servers);
+    }
+
+    @Override
+    public void stop(final int gatewayLeader) {
+        servers.stream()
+                .sorted(Comparator.comparing(host -> host == servers.get(gatewayLeader)))
+                .forEach(Member::stop);
+    }
+
+    @Override
+    public List<String> diagnose() {
+        Evidence.dumpThreads(servers, deployment.logs());
+        return servers.stream()
+                .filter(host -> host.process() != null)
+                .map(host -> host + " alive=" + host.isAlive() + " " + host.logTail())
+                .toList();
+    }
+
+    @Override
+    public void kill() {
+        deployment.supervisor().killAll();
+    }
+
+    @Override
+    public PackagedDeployment deployment() {
         return deployment;
     }
 
@@ -82,7 +234,7 @@ final class Hosts {
     }
 
     /** Returns the value of {@code --members} for some hosts. */
-    static String listOf(final List<Member> hosts) {
+    String listOf(final List<Member> hosts) {
         return addressesOf(hosts.stream().map(Member::id).toList());
     }
 
@@ -92,19 +244,20 @@ final class Hosts {
     }
 
     boolean needsUpgrade() {
-        return installation != current;
+        return installation != deployment.installation();
     }
 
     /** Installs this release on a stopped host, and returns its server. Later commands and hosts use it too. */
     Member upgrade(final int slot) {
-        installation = current;
+        installation = deployment.installation();
         servers.set(slot, server(servers.get(slot).id(), servers.get(slot).disk(), listOf(servers)));
         return servers.get(slot);
     }
 
     /** Starts empty hosts at new addresses, and returns the list in which they follow a number of the staying ones. */
     List<Member> startNew(final List<Member> stay, final int slot, final int count) {
-        final List<Member> list = create(stay, slot, count);
+        final List<Member> list =
+                create(stay, slot, Stream.generate(network::add).limit(count).toList());
         list.subList(slot, slot + count).forEach(Member::start);
         list.subList(slot, slot + count).forEach(this::awaitResponse);
         return list;
@@ -114,7 +267,7 @@ final class Hosts {
     void awaitResponse(final Member host) {
         deployment.await(host + " to respond", () -> {
             try (Socket socket = new Socket()) {
-                socket.connect(new InetSocketAddress(Network.address(host.id()), STATUS_PORT), CONNECT_TIMEOUT_MS);
+                socket.connect(new InetSocketAddress(network.address(host.id()), STATUS_PORT), CONNECT_TIMEOUT_MS);
                 return true;
             } catch (final IOException closed) {
                 return host.isDown();
@@ -172,12 +325,24 @@ final class Hosts {
                 .requireSuccess();
     }
 
-    /** Returns the addresses of the proxies whose hosts are ready. */
-    List<InetSocketAddress> proxies() {
+    Member withProxy(final InetSocketAddress proxy) {
         return servers.stream()
-                .filter(Member::isReady)
-                .map(server -> new InetSocketAddress(Network.address(server.id()), PROXY_PORT))
-                .toList();
+                .filter(host -> proxyOf(host).equals(proxy))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private InetSocketAddress proxyOf(final Member host) {
+        return new InetSocketAddress(network.address(host.id()), PROXY_PORT);
+    }
+
+    Clock clock(final int host) {
+        return clocks.computeIfAbsent(host, id -> new Clock(MountNamespace.ROOT.resolve("clock" + id)));
+    }
+
+    @Override
+    public List<InetSocketAddress> proxies() {
+        return servers.stream().filter(Member::isReady).map(this::proxyOf).toList();
     }
 
     /** Returns the URL of all proxies, beginning with that of one host. */
@@ -196,17 +361,6 @@ final class Hosts {
         return new SecretRotation(deployment, SECRET, login);
     }
 
-    void createSecret() {
-        runOn(0, "server", "secret", SECRET.toString(), "--client=" + LOGIN).requireSuccess();
-    }
-
-    /** Runs {@code server create} on the first host, and returns its exit code. */
-    int createCluster() {
-        return runOn(0, "server", "create", "--members", listOf(servers), "--dir=" + directory(0))
-                .process()
-                .exitCode();
-    }
-
     void allow(final String principal) {
         deployment.run(
                 "sequencer",
@@ -222,29 +376,14 @@ final class Hosts {
                 SECRET);
     }
 
-    /** Starts a client that acquires a lease as soon as there is a sequencer. */
-    Invocation startEarlyClient() {
-        return deployment.start(
-                "acquire",
-                "early",
-                "--url",
-                "fencegate://" + listOf(servers) + "?gateway=none",
-                "--credentials",
-                SECRET,
-                "--timeout",
-                "3m");
-    }
-
-    private List<Member> create(final List<Member> stay, final int slot, final int count) {
-        final List<Integer> added =
-                IntStream.range(0, count).mapToObj(i -> network.add()).toList();
+    private List<Member> create(final List<Member> stay, final int slot, final List<Integer> added) {
         final List<Integer> ids = new ArrayList<>(stay.stream().map(Member::id).toList());
         ids.addAll(slot, added);
         final List<Member> list = new ArrayList<>(stay);
         list.addAll(
                 slot,
                 added.stream()
-                        .map(host -> server(host, new Disk(directory(host)), addressesOf(ids)))
+                        .map(host -> server(host, new Disk(directory(host), images), addressesOf(ids)))
                         .toList());
         return list;
     }
@@ -255,10 +394,10 @@ final class Hosts {
         command.addAll(on(host, "server", "--members", members, "--secret", SECRET.toString()));
         command.addAll(List.of(
                 "--dir=" + disk.root(),
-                "--listen=0.0.0.0:" + PROXY_PORT,
+                "--listen=" + network.wildcard() + ":" + PROXY_PORT,
                 "--set=" + Settings.PROXY_TLS_CERTIFICATE.name() + "=" + CERTIFICATE,
-                "--set=" + Settings.PROXY_TLS_KEY.name() + "=" + KEY,
-                "--set=" + Settings.FENCES_CAPACITY.name() + "=" + ClusterWorkload.FENCES));
+                "--set=" + Settings.PROXY_TLS_KEY.name() + "=" + KEY));
+        command.addAll(settings);
         final Path member = GatewayDirectory.member(disk.root(), host);
         return deployment.supervisor().add(new Member(host, disk, member, deployment.logs(), command, List.of()));
     }
@@ -267,13 +406,16 @@ final class Hosts {
         return deployment.finish(deployment.startProgram(args[0], "fencegate " + List.of(args), on(host, args)));
     }
 
-    private static String addressesOf(final List<Integer> hosts) {
-        return hosts.stream().map(Network::address).collect(Collectors.joining(","));
+    private String addressesOf(final List<Integer> hosts) {
+        return hosts.stream().map(network::name).collect(Collectors.joining(","));
     }
 
     private List<String> on(final int host, final String... args) {
         final List<String> command = new ArrayList<>(Network.enter(host));
-        command.addAll(installation.command(SyncDelay.environment(directory(host)), List.of(args)));
+        // No run has both, because each preloads a library.
+        final List<String> environment =
+                hasFakeClocks ? clock(host).environment() : SyncDelay.environment(directory(host));
+        command.addAll(installation.command(environment, List.of(args)));
         return command;
     }
 

@@ -8,10 +8,10 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.MountNamespace;
-import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.harness.server.Supervisor;
+import io.fencegate.verification.harness.workload.ClusterRun;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,23 +31,22 @@ final class RestoreStep {
     private final Hosts hosts;
     private final List<Member> servers;
     private final Supervisor supervisor;
-    private final StatusWatch watch;
-    private final ClientConfig config;
+    private final ClusterRun run;
+    private ClientConfig config;
     private int refusals;
 
-    /** The client's configuration must name the current hosts. */
-    RestoreStep(final Hosts hosts, final ClientConfig config) {
+    RestoreStep(final Hosts hosts, final ClusterRun run) {
         this.hosts = hosts;
-        this.config = config;
+        this.run = run;
         servers = hosts.servers();
         supervisor = hosts.deployment().supervisor();
-        watch = new StatusWatch(hosts);
     }
 
-    /** Starts the stopped hosts, and adds its counts to a summary. */
-    void run(final ResultLine summary) {
+    /** Starts the stopped hosts, and adds its counts to the summary. */
+    void run() {
         supervisor.start(servers);
-        watch.awaitHealthy();
+        hosts.awaitHealthy();
+        config = run.clientConfig();
         final String lastInBackup = writeUnderTwoTickets();
         hosts.backUp(BACKUP);
         writeUnderTwoTickets();
@@ -55,11 +54,11 @@ final class RestoreStep {
             SupervisedServer.killTogether(servers);
             hosts.restore(BACKUP, slot % servers.size());
             supervisor.start(servers);
-            watch.awaitHealthy();
+            hosts.awaitHealthy();
             expectRestored(lastInBackup);
             writeUnderTwoTickets();
         }
-        summary.with("restores", RESTORES).with("refusedTickets", refusals);
+        run.summary().with("restores", RESTORES).with("refusedTickets", refusals);
     }
 
     /** The second ticket fences the first. Returns the last payload. */

@@ -3,6 +3,7 @@ package io.fencegate.verification.hosts;
 import io.fencegate.app.Fencegate;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.verification.harness.deployment.Invocation;
+import io.fencegate.verification.harness.server.Role;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -17,8 +18,6 @@ import java.util.Map;
  * @param lines its output
  */
 record Status(int exitCode, List<String> lines) {
-    static final String SEQUENCER = "sequencer";
-    static final String GATEWAY = "gateway";
 
     /** Runs the command in this process. */
     static Status of(final Hosts hosts) {
@@ -38,7 +37,7 @@ record Status(int exitCode, List<String> lines) {
     }
 
     /** Returns a field of each server of a role, in the order of the hosts. */
-    List<String> of(final String role, final String field) {
+    List<String> of(final Role role, final String field) {
         return lines.stream()
                 .filter(line -> line.startsWith("{\"role\":\"" + role + "\""))
                 .map(line -> Invocation.field(line, field))
@@ -46,7 +45,7 @@ record Status(int exitCode, List<String> lines) {
     }
 
     /** Returns the host that leads a role's cluster, or -1. */
-    int leaderOf(final String role) {
+    int leaderOf(final Role role) {
         return of(role, "leader").indexOf("true");
     }
 }

@@ -1,2 +1,2 @@
-/** {@code chaos server}: three hosts of {@code fencegate server}, set up as the manual says. */
+/** {@code chaos server} and {@code chaos network}: faults in hosts of {@code fencegate server}, set up as the manual says. */
 package io.fencegate.verification.hosts;

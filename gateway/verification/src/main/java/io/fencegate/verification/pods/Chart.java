@@ -69,12 +69,12 @@ record Chart(List<Manifest> secrets, List<Manifest> manifests, List<Manifest> se
     }
 
     /** Renders a checkout's chart, and saves the values and the manifests in a directory. */
-    static Chart render(final Path checkout, final OciImage image, final Path directory) {
+    static Chart render(final Path checkout, final OciImage image, final Network network, final Path directory) {
         try {
             final Path values = Files.writeString(
                     directory.resolve("values.yaml"),
                     VALUES.formatted(
-                            Network.address(Network.CLIENTS),
+                            network.address(Network.CLIENTS),
                             Installation.QUICK_FLAGS,
                             LOG_BUDGET,
                             ClusterWorkload.FENCES));

@@ -2,6 +2,7 @@ package io.fencegate.verification.pods;
 
 import io.fencegate.app.output.Terminal;
 import io.fencegate.verification.container.OciImage;
+import io.fencegate.verification.harness.Faults;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
@@ -9,16 +10,14 @@ import io.fencegate.verification.harness.SeedOption;
 import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
+import io.fencegate.verification.harness.workload.ClusterRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -75,11 +74,7 @@ public final class ChartCommand extends IsolatedCommand {
 
     @Override
     public Integer call() {
-        final Set<Step> steps = only.isEmpty() ? EnumSet.allOf(Step.class) : EnumSet.noneOf(Step.class);
-        only.forEach(name -> steps.add(Stream.of(Step.values())
-                .filter(step -> step.toString().equals(name))
-                .findFirst()
-                .orElseThrow(() -> usage("no such step: " + name + "; choose from " + List.of(Step.values())))));
+        final List<Step> steps = Faults.select("--only", only, List.of(Step.values()));
         if (archive != null && !Files.isRegularFile(archive)) {
             throw usage("no such file: --image " + archive);
         }
@@ -87,7 +82,7 @@ public final class ChartCommand extends IsolatedCommand {
         return isolate(ChartCommand::obstacle, keep, () -> run(checkout, steps, seedOption.draw()));
     }
 
-    private boolean run(final Path checkout, final Set<Step> steps, final long seed) {
+    private boolean run(final Path checkout, final List<Step> steps, final long seed) {
         // The clients cache addresses as briefly as the image's runtime does.
         Security.setProperty("networkaddress.cache.ttl", "2");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
@@ -95,45 +90,35 @@ public final class ChartCommand extends IsolatedCommand {
         final Path unpacked = MountNamespace.ROOT.resolveSibling("image");
         final OciImage image =
                 archive == null ? OciImage.build(checkout, checkout, unpacked) : new OciImage(archive, unpacked);
-        final Chart chart = Chart.render(checkout, image, MountNamespace.ROOT);
-        final ChartRun.Context context = new ChartRun.Context(terminal(), image, chart, network, new Random(seed));
+        final Chart chart = Chart.render(checkout, image, network, MountNamespace.ROOT);
+        final Function<Step, Pods> release = step -> new Pods(
+                image, chart, network, step == Step.SERVER, MountNamespace.ROOT.resolve(step.toString()), terminal());
+        final List<Step> faults = steps.stream()
+                .filter(step -> step != Step.INSTALL && step != Step.SERVER)
+                .toList();
         try {
-            for (final List<Step> deployment : deploymentsOf(steps)) {
-                if (!passes(context, deployment, seed)) {
-                    return false;
-                }
-            }
-            return true;
+            return (steps.equals(List.of(Step.SERVER)) || passes(release.apply(Step.INSTALL), faults, seed))
+                    && (!steps.contains(Step.SERVER)
+                            || passes(release.apply(Step.SERVER), List.of(Step.LOSE_MEMBER, Step.KILL_ALL), seed));
         } finally {
             Evidence.saveFiles(MountNamespace.ROOT, keep);
         }
     }
 
-    private boolean passes(final ChartRun.Context context, final List<Step> steps, final long seed) {
-        final long fromNs = System.nanoTime();
-        final String name = steps.get(0).toString();
-        final ResultLine summary =
-                new ResultLine().with("deployment", name).with("seed", seed).with("steps", steps.size());
-        final List<String> violations = new ChartRun(context, MountNamespace.ROOT.resolve(name), summary).run(steps);
-        violations.forEach(terminal()::printError);
-        print(summary.with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs))
-                .with("violations", violations.size()));
-        return violations.isEmpty();
-    }
-
-    /** Returns the steps of each deployment. */
-    private static List<List<Step>> deploymentsOf(final Set<Step> steps) {
-        final List<Step> installed = Stream.concat(Stream.of(Step.INSTALL), steps.stream())
-                .filter(step -> step != Step.SERVER)
-                .distinct()
-                .toList();
-        final List<List<Step>> deployments = new ArrayList<>();
-        if (steps.stream().anyMatch(installed::contains)) {
-            deployments.add(installed);
-        }
-        if (steps.contains(Step.SERVER)) {
-            deployments.add(List.of(Step.SERVER, Step.LOSE_MEMBER, Step.KILL_ALL));
-        }
-        return deployments;
+    private boolean passes(final Pods pods, final List<Step> steps, final long seed) {
+        final ResultLine summary = new ResultLine()
+                .with("deployment", pods.deployment().root().getFileName().toString())
+                .with("seed", seed)
+                .with("logBudget", Chart.LOG_BUDGET);
+        final ClusterRun run = new ClusterRun(pods, terminal(), summary, new Random(seed));
+        final PodFaults faults = new PodFaults(pods, run);
+        final List<String> violations = run.run(
+                () -> {
+                    steps.forEach(step -> run.take(step.toString(), () -> faults.inject(step)));
+                    run.time("status", () -> pods.exec("until fencegate status; do sleep 1; done"));
+                },
+                keep != null);
+        print(summary.with("restarts", pods.restarts()));
+        return report(violations);
     }
 }

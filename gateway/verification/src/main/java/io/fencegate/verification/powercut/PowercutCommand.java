@@ -3,17 +3,16 @@ package io.fencegate.verification.powercut;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.storage.durability.Durability;
+import io.fencegate.verification.crash.CrashRounds;
+import io.fencegate.verification.harness.Faults;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.JournalDirectories;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.SeedOption;
-import io.fencegate.verification.harness.deployment.ClassPathDeployment;
 import io.fencegate.verification.harness.deployment.GatewayHost;
-import io.fencegate.verification.harness.load.ComparisonResult;
-import io.fencegate.verification.harness.load.CrashRounds;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,8 +39,6 @@ import picocli.CommandLine.Option;
                     + " journal is kept and its path printed)."
         })
 public final class PowercutCommand extends IsolatedCommand {
-    private static final int CUTS_PER_JOURNAL = 5;
-    private static final int KILLS_BEFORE_MAX = 3;
 
     /** Small, so that a round has opens above the token ceiling, below it, and during its renewal. */
     private static final int HEADROOM = 4;
@@ -80,49 +77,26 @@ public final class PowercutCommand extends IsolatedCommand {
     }
 
     private boolean run(final Durability durability, final int headroom, final Random random) {
-        final boolean writesSurvive = durability == Durability.DISK;
-        final List<String> settings = List.of(
-                Settings.JOURNAL_DURABILITY.name() + "=" + durability.name().toLowerCase(Locale.ROOT),
-                Settings.JOURNAL_CEILING_HEADROOM.name() + "=" + headroom,
-                Settings.JOURNAL_FREE_FLOOR.name() + "=" + FREE_FLOOR);
-        try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-powercut-");
-                SimulatedDisk disk = new SimulatedDisk(deployment.root());
-                JournalDirectories journals = JournalDirectories.open(disk.files(), "journals-");
-                GatewayHost host = new GatewayHost(deployment, settings)) {
-            final CrashRounds rounds = new CrashRounds(
-                    host,
-                    () -> {
-                        disk.cutPower(random.nextLong());
-                        host.kill();
-                        disk.restorePower();
-                    },
-                    random.nextLong());
-            ComparisonResult result = ComparisonResult.NOTHING;
-            int done = 0;
-            while (done < cuts && result.isKept()) {
-                final int count = writesSurvive ? Math.min(CUTS_PER_JOURNAL, cuts - done) : 1;
-                result = result.plus(
-                        writesSurvive
-                                ? rounds.survive(journals.next(), count)
-                                : rounds.forget(journals.next(), random.nextInt(KILLS_BEFORE_MAX)));
-                done += count;
+        final Map<String, String> settings = Map.of(
+                Settings.JOURNAL_DURABILITY.name(), Faults.nameOf(durability),
+                Settings.JOURNAL_CEILING_HEADROOM.name(), Integer.toString(headroom),
+                Settings.JOURNAL_FREE_FLOOR.name(), FREE_FLOOR);
+        try (GatewayHost host = GatewayHost.forCrashes(settings);
+                SimulatedDisk disk = new SimulatedDisk(host.deployment().root());
+                JournalDirectories journals = JournalDirectories.open(disk.files(), "journals-")) {
+            final Runnable cut = () -> {
+                disk.cutPower(random.nextLong());
+                host.kill();
+                disk.restorePower();
+            };
+            final ResultLine summary = new ResultLine().with("ceilingHeadroom", headroom);
+            final List<String> violations =
+                    new CrashRounds(host, durability, cut, true, random.nextLong()).run(cuts, journals, summary);
+            print(summary);
+            if (!violations.isEmpty()) {
+                printNotice("see: fencegate audit " + MountNamespace.rescue(journals.keep()));
             }
-            print(durability, headroom, done, rounds, result);
-            return report(result.violations(() -> MountNamespace.rescue(journals.keep())));
+            return report(violations);
         }
-    }
-
-    private void print(
-            final Durability durability,
-            final int headroom,
-            final int done,
-            final CrashRounds rounds,
-            final ComparisonResult result) {
-        print(result.appendTo(new ResultLine()
-                .with("cuts", done)
-                .with("durability", durability.name().toLowerCase(Locale.ROOT))
-                .with("ceilingHeadroom", headroom)
-                .with("cutInStart", rounds.endedInStart())
-                .with("pendingMost", rounds.pendingMost())));
     }
 }

@@ -217,12 +217,8 @@ class EndToEndTest {
     }
 
     private void everyPropertyHolds() {
-        JournalEvents.add(
-                history,
-                directory.resolve("journal"),
-                "gateway",
-                history.events().size(),
-                name -> true);
+        final long endNs = history.events().size();
+        JournalEvents.of(directory.resolve("journal")).forEach(event -> history.add(event.as(endNs, event.kind())));
         final Findings findings = Properties.check(history);
         assertEquals(List.of(), findings.violations());
         assertTrue(findings.checkedCount(Property.S1) > 0, "nothing was looked at");

@@ -8,7 +8,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
-import io.fencegate.verification.harness.deployment.ClassPathDeployment;
+import io.fencegate.verification.harness.host.Installation;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +48,7 @@ class FloodsIT {
     void aFloodIsRefusedByNameAndLeavesTheNeighbourItsWritesAndTheJournalItsSpace() {
         final Map<Flood, FloodRow> rows = new EnumMap<>(Flood.class);
         final Optional<String> refusal;
-        try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-floods-");
-                FloodedGateway gateway = new FloodedGateway(deployment)) {
+        try (FloodedGateway gateway = new FloodedGateway(Installation.Kind.QUICK_LINKED)) {
             refusal = prioritiseGateway(gateway);
             gateway.warmUp(FLOODS);
             for (final Flood flood : FLOODS) {

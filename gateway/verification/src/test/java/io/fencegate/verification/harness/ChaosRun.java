@@ -1,5 +1,8 @@
 package io.fencegate.verification.harness;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
 import io.fencegate.app.output.Terminal;
 import io.fencegate.verification.Verification;
 import java.io.ByteArrayOutputStream;
@@ -23,6 +26,14 @@ public record ChaosRun(int exitCode, String out, String err) {
                 Map.of());
         final int exitCode = Verification.run(terminal, args);
         return new ChaosRun(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    /** Runs one that must pass, or skips the test if this machine cannot run it. */
+    public static ChaosRun pass(final String... args) {
+        final ChaosRun run = of(args);
+        assumeFalse(run.exitCode == 3 && run.err.contains("SKIPPED: "), run.err);
+        assertEquals(0, run.exitCode, run::toString);
+        return run;
     }
 
     /** Returns the counts of a command that prints one line of them. */

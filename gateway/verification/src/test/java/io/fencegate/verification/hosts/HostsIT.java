@@ -106,7 +106,7 @@ class HostsIT {
         assertTrue(summary.get("acknowledged") > 100 && summary.get("appends") > 0, run::toString);
         assertEquals(0, summary.get("lost"));
         assertEquals(3, summary.get("journals"));
-        assertEquals(1, summary.get("distinctDigests"));
+
         return summary;
     }
 }

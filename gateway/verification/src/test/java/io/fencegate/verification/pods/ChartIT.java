@@ -39,7 +39,7 @@ class ChartIT {
         final ChaosRun run = ChaosRun.of("chaos", "chart", "--only=install,wipe");
 
         assertEquals(2, run.exitCode(), run::toString);
-        assertTrue(run.err().contains("no such step: wipe; choose from [install, lose-member,"), run::toString);
+        assertTrue(run.err().contains("no such name: --only wipe; choose from [install, lose-member,"), run::toString);
     }
 
     private static Map<String, Integer> pass(final String... options) {

@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.app.cli.CommandException;
+import io.fencegate.client.WriterConfig;
 import io.fencegate.verification.SharedClassData;
+import io.fencegate.verification.crash.PipelinedLoad;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.MountNamespace;
-import io.fencegate.verification.harness.deployment.ClassPathDeployment;
+import io.fencegate.verification.harness.client.Payload;
 import io.fencegate.verification.harness.deployment.GatewayHost;
-import io.fencegate.verification.harness.load.Workload;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,13 +29,14 @@ class FailedFlushTest {
         final String obstacle = MountNamespace.obstacle();
         assumeTrue(
                 obstacle == null, () -> "SKIPPED, no disk was worn: this machine does not let us mount: " + obstacle);
-        final List<String> settings = List.of("journal.durability=disk", "journal.free.floor=8m");
-        try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-worn-");
-                SimulatedDisk disk = SimulatedDisk.withoutJournal(deployment.root());
-                GatewayHost host = new GatewayHost(deployment, settings);
-                Workload workload = new Workload(host, 1, 16)) {
+        try (GatewayHost host =
+                        GatewayHost.forCrashes(Map.of("journal.durability", "disk", "journal.free.floor", "8m"));
+                SimulatedDisk disk =
+                        SimulatedDisk.withoutJournal(host.deployment().root());
+                PipelinedLoad workload =
+                        new PipelinedLoad(host, WriterConfig.DEFAULT.withRoom(1 << 20, 16), new Payload(0))) {
             host.begin(disk.files().resolve("journal"));
-            Await.working(workload::write, () -> host.isReady() && workload.acknowledged() > 0, "an answer");
+            workload.awaitWrites(1);
 
             disk.failFlushes();
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("full")
 @ExtendWith(SharedClassData.class)
 class PowercutTest {
-    private static final Pattern LOST = Pattern.compile("durability=(\\w+) .*acknowledged=(\\d+) lost=(\\d+)");
+    private static final Pattern LOST = Pattern.compile("durability=(\\w+) .*acknowledged=(\\d+) .*lost=(\\d+)");
 
     @Test
     @Timeout(value = 300, unit = TimeUnit.SECONDS)
@@ -40,7 +40,7 @@ class PowercutTest {
         assertEquals("disk", lost.group(1));
         assertTrue(Long.parseLong(lost.group(2)) > 0, run::toString);
         assertEquals("0", lost.group(3));
-        assertTrue(run.out().contains("durability=process ceilingHeadroom=4"), run::toString);
-        assertTrue(run.out().contains("durability=process ceilingHeadroom=0"), run::toString);
+        assertTrue(run.out().contains("ceilingHeadroom=4 durability=process"), run::toString);
+        assertTrue(run.out().contains("ceilingHeadroom=0 durability=process"), run::toString);
     }
 }

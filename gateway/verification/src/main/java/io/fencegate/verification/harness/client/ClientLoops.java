@@ -1,8 +1,8 @@
 package io.fencegate.verification.harness.client;
 
+import io.fencegate.client.session.writer.StopReason;
 import io.fencegate.core.grant.Grant;
-import io.fencegate.verification.harness.load.Payload;
-import io.fencegate.verification.harness.load.WriteTracker;
+import io.fencegate.verification.harness.Checks;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -19,10 +19,9 @@ final class ClientLoops {
     private static final int BATCH = 3;
     private static final int BULK_PADDING = 32 << 10;
     private static final int BULK_BATCH = 8;
-    private static final int BULK_LEASES = 200;
 
     private volatile boolean isRunning = true;
-    private volatile Operation bulk;
+    private volatile boolean isBulk;
 
     void stop() {
         isRunning = false;
@@ -32,19 +31,17 @@ final class ClientLoops {
         return isRunning;
     }
 
-    void bulk(final Operation operation) {
-        bulk = operation;
+    void bulk(final boolean isOn) {
+        isBulk = isOn;
     }
 
-    /** Pipelines writes under one grant through every fault. */
+    /** Pipelines writes under one grant through every fault. In the end, each must have its outcome. */
     void writeSteadily(final RecordedClient client) {
-        final WriteTracker tracker = openForGood(client, STEADY, new Payload(0));
-        while (isRunning) {
-            tracker.offer(BATCH);
+        final RecordedWriter writer = openForGood(client, STEADY, new Payload(0));
+        while (isRunning || writer != null && !writer.isSettled()) {
+            writer.offer(isRunning ? BATCH : 0);
             client.poll(PACE_MS);
-            if (tracker.isOver()) {
-                throw new IllegalStateException("the only holder of a resource was fenced: resource=" + STEADY);
-            }
+            Checks.require(!writer.isOver(), () -> "the only holder of a resource was fenced: resource=" + STEADY);
         }
     }
 
@@ -59,20 +56,20 @@ final class ClientLoops {
                 continue;
             }
             lastToken = grant.token();
-            final WriteTracker tracker = client.open(grant, payload);
+            final RecordedWriter writer = client.open(grant, payload);
             final long deadlineNs = System.nanoTime() + TURN_NS;
-            while (isRunning && !tracker.isOver() && (System.nanoTime() - deadlineNs < 0 || !tracker.isSettled())) {
-                if (tracker.isOpened() && System.nanoTime() - deadlineNs < 0) {
+            while (isRunning && !writer.isOver() && (System.nanoTime() - deadlineNs < 0 || !writer.isSettled())) {
+                if (writer.isOpened() && System.nanoTime() - deadlineNs < 0) {
                     if (isBlocking) {
-                        tracker.write();
+                        writer.write();
                     } else {
-                        tracker.offer(BATCH);
+                        writer.offer(BATCH);
                     }
                 }
                 client.poll(PACE_MS);
             }
-            tracker.close();
-            if (tracker.isFenced()) {
+            writer.close();
+            if (writer.stopReason() == StopReason.FENCED) {
                 client.openStale(grant);
             }
         }
@@ -95,22 +92,20 @@ final class ClientLoops {
         }
     }
 
-    /** Grows a cluster's log quickly while {@link #bulk} asks for it. */
+    /** Grows the gateway's log quickly while {@link #bulk} asks for it. */
     void writeInBulk(final RecordedClient client) {
-        final WriteTracker tracker = openForGood(client, "bulk", new Payload(BULK_PADDING));
+        final RecordedWriter writer = openForGood(client, "bulk", new Payload(BULK_PADDING));
         int offered = 0;
         while (isRunning) {
             // Without a first record, its fence could be reclaimed during a fault.
-            offered += tracker.offer(bulk == Operation.WRITE ? BULK_BATCH : offered == 0 ? 1 : 0);
-            if (bulk == Operation.LEASE) {
-                client.acquireMany(BULK_LEASES);
-            }
+            offered += writer.offer(isBulk ? BULK_BATCH : offered == 0 ? 1 : 0);
+
             client.poll(PACE_MS);
         }
     }
 
     /** Returns null if the clients are stopped first. */
-    private WriteTracker openForGood(final RecordedClient client, final String resource, final Payload payload) {
+    private RecordedWriter openForGood(final RecordedClient client, final String resource, final Payload payload) {
         while (isRunning) {
             final Grant grant = client.acquire(resource, LONG_TTL, Duration.ZERO);
             if (grant != null) {

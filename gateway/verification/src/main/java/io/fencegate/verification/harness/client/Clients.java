@@ -1,27 +1,19 @@
 package io.fencegate.verification.harness.client;
 
-import io.fencegate.app.cli.CommandException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.relay.ProxyAddresses;
 import io.fencegate.client.relay.RelayLink;
-import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.Checks;
-import io.fencegate.verification.harness.load.WriteTracker;
-import io.fencegate.verification.history.Event;
-import io.fencegate.verification.history.History;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /** The client threads, which use the clusters throughout a run with the client's default timeouts. */
@@ -29,22 +21,18 @@ public final class Clients {
     /** Clients sleep rather than spin, to leave the cores to the servers. */
     static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
+    private static final Set<String> RELAYED = Set.of("steady", "pipelined", "standby0", "reader0", "names");
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private final Queue<Event> events = new ConcurrentLinkedQueue<>();
-    private final HistoryRecorder recorder = new HistoryRecorder(System.nanoTime(), events::add);
-    private final Progress progress = new Progress();
+    private final HistoryRecorder recorder = new HistoryRecorder();
     private final ClientLoops loops = new ClientLoops();
     private final List<Thread> threads = new ArrayList<>();
-    private final Queue<WriteTracker> trackers = new ConcurrentLinkedQueue<>();
     private final AtomicReference<String> failure = new AtomicReference<>();
 
-    private Set<String> relayed = Set.of();
-    private ProxyAddresses proxies;
+    private Supplier<ProxyAddresses> proxies;
 
-    /** Makes the clients with these names, once they are started, connect through proxies. */
-    public void relay(final Set<String> names, final ProxyAddresses addresses) {
-        relayed = names;
+    /** Makes half of the Java clients, once they are started, connect through proxies. */
+    public void relay(final Supplier<ProxyAddresses> addresses) {
         proxies = addresses;
     }
 
@@ -53,7 +41,8 @@ public final class Clients {
         start("steady", config, loops::writeSteadily);
         start("blocking", config, client -> loops.contend(client, ClientLoops.CONTENDED, true));
         start("pipelined", config, client -> loops.contend(client, ClientLoops.CONTENDED, false));
-        start("reader", config, loops::read);
+        start("reader0", config, loops::read);
+        start("reader1", config, loops::read);
         start("leases", config, loops::acquireAndRelease);
         start("bulk", config, loops::writeInBulk);
     }
@@ -67,15 +56,11 @@ public final class Clients {
     public void start(final String name, final ClientConfig addresses, final Consumer<RecordedClient> loop) {
         final ClientConfig config = addresses.withIdleStrategy(() -> new SleepingIdleStrategy(IDLE_NS / 2));
         start(name, () -> {
-            try (FencegateClient connected = relayed.contains(name)
-                    ? FencegateClient.through(config, new RelayLink(proxies, config.login()).await(CONNECT_TIMEOUT_NS))
+            try (FencegateClient connected = proxies != null && RELAYED.contains(name)
+                    ? FencegateClient.through(
+                            config, new RelayLink(proxies.get(), config.login()).await(CONNECT_TIMEOUT_NS))
                     : FencegateClient.connect(config)) {
-                final RecordedClient client = new RecordedClient(name, connected, recorder, progress);
-                try {
-                    loop.accept(client);
-                } finally {
-                    trackers.addAll(client.trackers());
-                }
+                loop.accept(new RecordedClient(name, connected, recorder));
             }
         });
     }
@@ -97,9 +82,9 @@ public final class Clients {
         return loops.isRunning();
     }
 
-    /** Starts a heavy load of writes or of leases, or ends it if given null. */
-    public void bulk(final Operation operation) {
-        loops.bulk(operation);
+    /** Starts or ends a heavy load of writes. */
+    public void bulk(final boolean isOn) {
+        loops.bulk(isOn);
     }
 
     /** Throws a VIOLATION if a client has had an unexpected exception. */
@@ -109,43 +94,19 @@ public final class Clients {
         }
     }
 
-    /** Returns the calls so far, followed by some resources' records in a journal unless that is null. */
-    public History history(final Path journal, final Predicate<String> resources) {
-        return HistoryRecorder.history(events, Durability.DISK, journal, resources);
-    }
-
-    /** Returns the calls so far, in order. */
-    public List<Event> events() {
-        return history(null, name -> true).events();
-    }
-
-    /** Returns the tracker of acknowledgements. */
-    public Progress progress() {
-        return progress;
-    }
-
     /** Returns the recorder of all calls. */
     public HistoryRecorder recorder() {
         return recorder;
     }
 
-    /** Stops the threads, and returns the trackers of all their writers. */
-    public List<WriteTracker> stop() {
+    /** Stops the threads. */
+    public void stop() {
         loops.stop();
         Await.until("the clients to stop", () -> threads.stream().noneMatch(Thread::isAlive));
-        return List.copyOf(trackers);
     }
 
-    /** Stops the threads of a run that may have failed. Any that remain are reported, and so hide no earlier failure. */
-    public void stopOrReport(final Consumer<String> violations) {
-        try {
-            stop();
-        } catch (final CommandException timedOut) {
-            violations.accept(timedOut.getMessage() + ": "
-                    + threads.stream()
-                            .filter(Thread::isAlive)
-                            .map(Thread::getName)
-                            .toList());
-        }
+    /** Asks the threads of a run that has failed to stop, without waiting for them. */
+    public void abandon() {
+        loops.stop();
     }
 }

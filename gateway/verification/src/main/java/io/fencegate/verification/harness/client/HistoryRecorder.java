@@ -1,65 +1,58 @@
 package io.fencegate.verification.harness.client;
 
+import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;
+import io.fencegate.verification.history.Fault;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.history.HistoryHeader;
 import io.fencegate.verification.history.JournalEvents;
 import io.fencegate.verification.history.Transport;
-import java.nio.file.Path;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
+import org.agrona.concurrent.UnsafeBuffer;
 
-/** Turns the calls of several clients into the events of one history. Thread-safe if its sink is. */
+/** Collects the calls of several clients as the events of one history. Thread-safe. */
 public final class HistoryRecorder {
+    private final Queue<Event> events = new ConcurrentLinkedQueue<>();
     private final AtomicLong ops = new AtomicLong();
-    private final long startNs;
-    private final Consumer<Event> sink;
+    private final Progress progress = new Progress();
+    private final long startNs = System.nanoTime();
 
     /** A recorded call that has not ended. */
     public record Call(Event event, long calledNs) {}
 
-    /** Creates a recorder whose times count from a value of {@link System#nanoTime()}, which all local processes share. */
-    public HistoryRecorder(final long startNs, final Consumer<Event> sink) {
-        this.startNs = startNs;
-        this.sink = sink;
-    }
-
-    /**
-     * Sorts recorded events, and appends the contents of a journal.
-     *
-     * @param durability that of the gateway
-     * @param journal the journal's directory, or null to append nothing
-     * @param resources selects the journal's records
-     */
-    public static History history(
-            final Collection<Event> events,
-            final Durability durability,
-            final Path journal,
-            final Predicate<String> resources) {
+    /** Returns a history with the calls in the order of time, followed by the events of a journal. */
+    public static History history(final List<Event> calls, final List<Event> journal, final Durability durability) {
         final History history = new History(new HistoryHeader(durability, true, Transport.STREAM));
         // Of events at the same instant, calls come first, so that no order is claimed between them.
-        events.stream()
+        calls.stream()
                 .sorted(Comparator.comparingLong(Event::atNs)
                         .thenComparing(event -> !event.kind().isCall()))
                 .forEach(history::add);
-        if (journal != null) {
-            final long endNs =
-                    history.events().stream().mapToLong(Event::atNs).max().orElse(0);
-            JournalEvents.add(history, journal, "gateway", endNs, resources);
-        }
+        final long endNs = calls.stream().mapToLong(Event::atNs).max().orElse(0);
+        journal.forEach(event -> history.add(event.as(endNs, event.kind())));
         return history;
     }
 
-    /** Returns the records of some resources in a journal, as events. */
-    public static List<Event> recordsOf(final Path journal, final Predicate<String> resources) {
-        return history(List.of(), Durability.PROCESS, journal, resources).events();
+    /** Returns the checksum that a journal has for a payload. */
+    public static int crcOf(final byte[] payload) {
+        return new PayloadCrc().compute(new UnsafeBuffer(payload), 0, payload.length);
+    }
+
+    /** Returns the events so far. */
+    public List<Event> events() {
+        return List.copyOf(events);
+    }
+
+    /** Returns the tracker of acknowledgements. */
+    public Progress progress() {
+        return progress;
     }
 
     /** Begins an event that happened at a time of {@link System#nanoTime()}. */
@@ -70,7 +63,7 @@ public final class HistoryRecorder {
     /** Records a call under a new operation number. */
     public Call call(final EventBuilder called) {
         final Event event = called.op(ops.incrementAndGet()).build();
-        sink.accept(event);
+        events.add(event);
         return new Call(event, startNs + event.atNs());
     }
 
@@ -85,11 +78,11 @@ public final class HistoryRecorder {
 
     /** Records an event. */
     public void add(final EventBuilder event) {
-        sink.accept(event.build());
+        events.add(event.build());
     }
 
-    /** Records a fault for readers of the history. The checkers excuse nothing because of it. */
+    /** Records a fault. The checkers excuse a loss only after one that is named like a {@link Fault}. */
     public void fault(final String name) {
-        add(event(System.nanoTime(), "harness", EventKind.FAULT).word(name));
+        add(event(System.nanoTime(), JournalEvents.GATEWAY, EventKind.FAULT).word(name));
     }
 }

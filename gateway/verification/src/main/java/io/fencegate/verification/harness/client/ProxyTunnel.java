@@ -48,12 +48,13 @@ public final class ProxyTunnel implements AutoCloseable {
     private final String secret;
     private volatile List<InetSocketAddress> endpoints = List.of();
     private volatile String failure;
+    private volatile InetSocketAddress lastUsed;
 
-    /** Starts listening. It trusts only the certificate, which is in PEM. */
-    public ProxyTunnel(final byte[] certificate, final String serverName, final String principal, final String secret) {
+    /** Starts listening. It trusts only the certificate, which is in PEM, and logs in as {@code name:secret}. */
+    public ProxyTunnel(final byte[] certificate, final String serverName, final String login) {
         this.serverName = serverName;
-        this.principal = principal;
-        this.secret = secret;
+        principal = login.split(":")[0];
+        secret = login.split(":")[1];
         try {
             final KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
@@ -76,6 +77,11 @@ public final class ProxyTunnel implements AutoCloseable {
 
     public int port() {
         return listener.getLocalPort();
+    }
+
+    /** Returns the proxy to which a client has last sent a command. */
+    public InetSocketAddress lastUsed() {
+        return lastUsed;
     }
 
     /** Returns the number of connections that have logged in. */
@@ -125,7 +131,13 @@ public final class ProxyTunnel implements AutoCloseable {
             client.setTcpNoDelay(true);
             proxy.setSoTimeout(0);
             threads.execute(() -> copy(proxy, client));
-            copy(client, proxy);
+            final byte[] bytes = new byte[1 << 16];
+            for (int length = client.getInputStream().read(bytes);
+                    length >= 0;
+                    length = client.getInputStream().read(bytes)) {
+                lastUsed = (InetSocketAddress) proxy.getRemoteSocketAddress();
+                proxy.getOutputStream().write(bytes, 0, length);
+            }
         } catch (final IOException expected) {
             // The client sees its connection close, and tries again.
         }

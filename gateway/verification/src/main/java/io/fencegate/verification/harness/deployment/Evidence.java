@@ -58,7 +58,7 @@ public final class Evidence {
     }
 
     /** Writes lines to a file. */
-    public static void saveLines(final List<String> lines, final Path file) {
+    private static void saveLines(final List<String> lines, final Path file) {
         try {
             Files.write(file, lines);
         } catch (final IOException failed) {

@@ -5,6 +5,7 @@ import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.harness.host.Disk;
 import io.fencegate.verification.harness.host.SyncDelay;
+import io.fencegate.verification.harness.server.Metrics;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,7 +155,7 @@ public final class Gateway implements AutoCloseable {
         deployment.supervisor().start(nodes);
         for (final Member node : down) {
             final String metrics = addresses.endpoint(node.id(), METRICS_PORT_OFFSET);
-            deployment.await(node + " to be healthy at " + metrics, () -> MetricsProbe.isHealthy(metrics));
+            deployment.await(node + " to be healthy at " + metrics, () -> Metrics.isHealthy(metrics));
         }
     }
 
@@ -166,7 +167,8 @@ public final class Gateway implements AutoCloseable {
         for (final Member node : nodes) {
             final String metrics = addresses.endpoint(node.id(), METRICS_PORT_OFFSET);
             deployment.await(
-                    node + " to reach position " + position, () -> MetricsProbe.journalPosition(metrics) >= position);
+                    node + " to reach position " + position,
+                    () -> Metrics.at(metrics).journalPosition() >= position);
         }
     }
 

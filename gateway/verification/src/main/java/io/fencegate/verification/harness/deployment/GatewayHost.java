@@ -2,111 +2,90 @@ package io.fencegate.verification.harness.deployment;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.DriverProxy;
-import io.aeron.driver.MediaDriver;
 import io.aeron.status.HeartbeatTimestamp;
 import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.process.ChildProcess;
-import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.driver.Drivers;
-import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.JournalDirectories;
+import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.io.File;
 import java.nio.MappedByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
+import org.agrona.concurrent.status.CountersReader;
 
 /**
- * Runs one single gateway after another, each a process, on a media driver that outlives them. Not thread-safe.
+ * Runs one single gateway after another without a sequencer, on a media driver that outlives them. It needs no
+ * namespaces, keeps its files in a temporary directory, and no server outlives this process. Not thread-safe.
  */
 public final class GatewayHost implements AutoCloseable {
-    /** The minimum, so that the journal rolls over every few thousand writes. */
-    private static final String SEGMENT_LENGTH = "1m";
-
-    private static final long STANDBY_TIMEOUT_MS = 60_000;
-
-    /** A gateway that lives for a second is gone before the optimising compiler has paid. */
-    private static final String QUICK_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
-
-    private final ClassPathDeployment deployment;
-    private final MediaDriver driver;
-    private final MappedByteBuffer driverFile;
-    private final SupervisedServer gateway;
-    private final List<String> settings = new ArrayList<>();
-    private final List<String> flags = new ArrayList<>(ChildProcess.flags());
     private final Set<Long> otherClients = new HashSet<>();
     private final Set<Path> served = new HashSet<>();
-    private Path journalNow;
-    private ChildProcess standby;
+    private final JournalDirectories directory = JournalDirectories.open(null, "fencegate-gateway-");
+    private final PackagedDeployment deployment;
+    private final SupervisedServer driver;
+    private final String aeronDirectory;
+    private final MappedByteBuffer driverFile;
+    private final Map<String, String> settings;
+    private SupervisedServer gateway;
+    private Path journal;
+    private Set<Long> gatewayClients;
 
-    /** Starts the media driver. The gateways get the settings, each as {@code name=value}. */
-    public GatewayHost(final ClassPathDeployment deployment, final List<String> settings) {
-        this.deployment = deployment;
-        gateway = deployment.supervise("gateway", name -> takeStandby());
-        flags.add(QUICK_COMPILER_ONLY);
-        this.settings.addAll(settings);
-        this.settings.add(Settings.JOURNAL_SEGMENT_LENGTH.name() + "=" + SEGMENT_LENGTH);
-        this.settings.add(Settings.SEAL_KEY_FILE.name() + "=" + deployment.keyFile());
-        driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()));
-        driverFile = IoUtil.mapExistingFile(new File(driver.aeronDirectoryName(), CncFileDescriptor.CNC_FILE), "cnc");
+    /** Starts the media driver. The gateways get the settings, by name. */
+    public GatewayHost(final Installation.Kind kind, final Map<String, String> settings) {
+        this.settings = new TreeMap<>(settings);
+        deployment = PackagedDeployment.install(directory.next(), kind);
+        driver = deployment.server("driver", "driver", "--attached", "--dir", deployment.root());
+        driver.start();
+        aeronDirectory = driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY);
+        driverFile = IoUtil.mapExistingFile(new File(aeronDirectory, CncFileDescriptor.CNC_FILE), "cnc");
+    }
+
+    /** Returns a host whose gateways start quickly, and whose journals roll over every few thousand writes. */
+    public static GatewayHost forCrashes(final Map<String, String> settings) {
+        final Map<String, String> all = new TreeMap<>(settings);
+        all.put(Settings.JOURNAL_SEGMENT_LENGTH.name(), "1m");
+        all.put(Settings.GATEWAY_WARM_UP.name(), "0");
+        return new GatewayHost(Installation.Kind.QUICK_LINKED, all);
+    }
+
+    /** Returns the launcher, with the directory for all files and the seal key. */
+    public PackagedDeployment deployment() {
+        return deployment;
     }
 
     /** Returns the media driver's directory. */
     public String aeronDirectory() {
-        return driver.aeronDirectoryName();
+        return aeronDirectory;
     }
 
-    /** Returns the file of the key with which the gateways verify grants. */
-    public Path keyFile() {
-        return deployment.keyFile();
+    /** Returns the current or last gateway. */
+    public SupervisedServer gateway() {
+        return gateway;
     }
 
-    /** Halves the start-up time of later gateways, by running one on a new journal to record a class data archive. */
-    public void recordClassData(final Path journal) {
-        final Path classData = deployment.root().resolve("gateway.jsa");
-        flags.add("-XX:ArchiveClassesAtExit=" + classData);
-        begin(journal, StandbyGateway.REHEARSAL);
-        Await.system(() -> !gateway.isAlive(), "the end of a rehearsal");
-        closeDriverClient();
-        flags.remove(flags.size() - 1);
-        flags.add("-XX:SharedArchiveFile=" + classData);
+    /** Starts the next gateway, without waiting until it is ready. It creates the journal unless one has served it. */
+    public void begin(final Path next) {
+        begin(next, served.contains(next) ? List.of() : List.of("--floor", "0"));
     }
 
-    /** Starts the JVM of the next gateway, which waits until it is needed. */
-    public void standBy() {
-        if (standby == null) {
-            final List<String> main = new ArrayList<>(
-                    List.of(StandbyGateway.class.getName(), deployment.root().toString(), aeronDirectory()));
-            main.addAll(settings);
-            standby = deployment.processes().launchWorker("gateway", flags, main);
-        }
-    }
-
-    /** Starts the next gateway, without waiting until it is ready. */
-    public void begin(final Path journal) {
-        begin(journal, served.contains(journal) ? StandbyGateway.OLD : StandbyGateway.NEW);
-    }
-
-    private void begin(final Path journal, final String command) {
-        gateway.start();
-        journalNow = journal;
-        gateway.process().send(command + journal);
-    }
-
-    private ChildProcess takeStandby() {
-        standBy();
-        final ChildProcess process = standby;
-        process.await(STANDBY_TIMEOUT_MS);
+    /** Like {@link #begin(Path)}, with these options in place of a floor of 0. */
+    public void begin(final Path next, final List<String> floor) {
+        journal = next;
+        settings.put(Settings.JOURNAL_DIRECTORY.name(), next.toString());
         otherClients.addAll(connected());
-        standby = null;
-        return process;
+        gatewayClients = null;
+        gateway = deployment.server(
+                "gateway", "gateway", "--attached", "--dir", deployment.root(), floor, deployment.options(settings));
+        gateway.start();
     }
 
     /**
@@ -120,7 +99,8 @@ public final class GatewayHost implements AutoCloseable {
             final boolean isReady = gateway.pollReady();
             if (isReady) {
                 gateway.process().poll();
-                served.add(journalNow);
+                served.add(journal);
+                gatewayClients = gatewayClients == null ? newClients() : gatewayClients;
             }
             return isReady;
         } catch (final CommandException ended) {
@@ -136,7 +116,7 @@ public final class GatewayHost implements AutoCloseable {
 
     /** Sends SIGTERM, and waits for the exit. */
     public void end() {
-        gateway.process().close();
+        gateway.stop();
         closeDriverClient();
     }
 
@@ -147,11 +127,23 @@ public final class GatewayHost implements AutoCloseable {
     private void closeDriverClient() {
         final ManyToOneRingBuffer commands =
                 new ManyToOneRingBuffer(CncFileDescriptor.createToDriverBuffer(driverFile, metaData()));
-        for (final long client : connected()) {
-            if (!otherClients.contains(client)) {
-                new DriverProxy(commands, client).clientClose();
-            }
+        for (final long client : gatewayClients == null ? newClients() : gatewayClients) {
+            new DriverProxy(commands, client).clientClose();
         }
+    }
+
+    /** Until a gateway is ready, nobody else connects to the driver. */
+    private Set<Long> newClients() {
+        final Set<Long> clients = connected();
+        clients.removeAll(otherClients);
+        return clients;
+    }
+
+    /** Returns the counters of the media driver, which include the gateway's. */
+    public CountersReader counters() {
+        return new CountersReader(
+                CncFileDescriptor.createCountersMetaDataBuffer(driverFile, metaData()),
+                CncFileDescriptor.createCountersValuesBuffer(driverFile, metaData()));
     }
 
     private UnsafeBuffer metaData() {
@@ -160,7 +152,7 @@ public final class GatewayHost implements AutoCloseable {
 
     private Set<Long> connected() {
         final Set<Long> clients = new HashSet<>();
-        driver.context().countersManager().forEach((counterId, typeId, keyBuffer, label) -> {
+        counters().forEach((counterId, typeId, keyBuffer, label) -> {
             if (typeId == HeartbeatTimestamp.HEARTBEAT_TYPE_ID) {
                 clients.add(keyBuffer.getLong(HeartbeatTimestamp.REGISTRATION_ID_OFFSET));
             }
@@ -170,13 +162,11 @@ public final class GatewayHost implements AutoCloseable {
 
     @Override
     public void close() {
-        if (gateway.isAlive()) {
-            gateway.kill();
-        }
-        if (standby != null) {
-            standby.kill();
+        if (gateway != null) {
+            gateway.process().close();
         }
         IoUtil.unmap(driverFile);
-        driver.close();
+        driver.process().close();
+        directory.close();
     }
 }

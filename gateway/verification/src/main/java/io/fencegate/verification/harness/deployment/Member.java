@@ -17,7 +17,7 @@ public final class Member extends SupervisedServer {
     /**
      * Creates a stopped member that has the name of its disk's mount point.
      *
-     * @param directory the directory on the disk that holds its journal and its archive
+     * @param directory the directory on the disk that holds its journal
      * @param logs the directory for its log
      * @param firstStartOptions added to the command at the first start only
      */
@@ -55,11 +55,6 @@ public final class Member extends SupervisedServer {
         if (!tail.get(tail.size() - 1).contains("the disk is full: dir=" + disk.root())) {
             throw Checks.violation(this + " did not name its full disk; its log ends: " + tail);
         }
-    }
-
-    /** Returns the directory of the Raft log and snapshots. */
-    public Path archive() {
-        return directory.resolve("archive");
     }
 
     /** Returns a gateway's journal. */

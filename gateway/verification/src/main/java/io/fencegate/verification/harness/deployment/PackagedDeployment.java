@@ -6,29 +6,40 @@ import io.fencegate.app.Fencegate;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.role.Creation;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.server.SupervisedServer;
+import io.fencegate.verification.harness.server.Supervisor;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 
-/** Runs the servers and commands of the packaged product through the shipped launcher. Not thread-safe. */
-public final class PackagedDeployment extends TestDeployment {
+/**
+ * Runs the servers and commands of every fault test, through the shipped launcher. It has a directory with their files,
+ * logs and seal key, and a supervisor that watches the servers whenever the test waits. Not thread-safe.
+ */
+public final class PackagedDeployment {
     /** The address of the sequencer that {@link #startSequencer} starts. */
     public static final Addresses SEQUENCER = Addresses.local(1, 13110);
 
     private static final int PROXY_PORT_FIRST = 13700;
     private static final int AUDITS_AT_ONCE = 3;
 
+    private final Supervisor supervisor = new Supervisor();
+    private final Path root;
     private final Installation installation;
     private final AtomicInteger commands;
     private final boolean runsInProcess;
@@ -48,10 +59,64 @@ public final class PackagedDeployment extends TestDeployment {
             final Path root,
             final boolean runsInProcess,
             final AtomicInteger commands) {
-        super(root);
+        this.root = root;
         this.runsInProcess = runsInProcess;
         this.installation = installation;
         this.commands = commands;
+        IoUtil.ensureDirectoryExists(root.toFile(), "deployment");
+        if (Files.notExists(keyFile())) {
+            SealKeyFile.create(keyFile());
+        }
+    }
+
+    /** Installs the product of this checkout in a directory, and keeps all files there. */
+    public static PackagedDeployment install(final Path root, final Installation.Kind kind) {
+        return new PackagedDeployment(
+                new Installation(root.resolve("product"), Installation.checkout(), kind), root, false);
+    }
+
+    /** Returns the directory that holds all files. */
+    public Path root() {
+        return root;
+    }
+
+    /** Returns the directory of the logs. */
+    public Path logs() {
+        return root.resolve("log");
+    }
+
+    /** Returns the file of the servers' seal key. */
+    public Path keyFile() {
+        return DataDirectory.sealKey(root);
+    }
+
+    /** Returns the product. */
+    public Installation installation() {
+        return installation;
+    }
+
+    /** Returns the supervisor of its servers. */
+    public Supervisor supervisor() {
+        return supervisor;
+    }
+
+    /** Waits for a condition, as the supervisor does. */
+    public void await(final String what, final BooleanSupplier condition) {
+        supervisor.await(what, condition);
+    }
+
+    /** Returns settings, by name, and the seal key as the options of a command. */
+    public List<String> options(final Map<String, String> settings) {
+        final Map<String, String> all = new TreeMap<>(settings);
+        all.putIfAbsent(Settings.SEAL_KEY_FILE.name(), keyFile().toString());
+        return all.entrySet().stream()
+                .flatMap(setting -> Stream.of("--set", setting.getKey() + "=" + setting.getValue()))
+                .toList();
+    }
+
+    /** Returns a stopped server, which is supervised from now on. An argument that is a list is expanded. */
+    public SupervisedServer server(final String name, final Object... args) {
+        return supervisor.add(new SupervisedServer(name, logs(), serverCommand(List.of(), args), List.of()));
     }
 
     /** Returns a product with the same files and a supervisor of its own. */
@@ -77,31 +142,19 @@ public final class PackagedDeployment extends TestDeployment {
         return sequencer;
     }
 
-    /** Returns a stopped proxy, which reaches its servers over UDP. The options say where it listens. */
-    public SupervisedServer proxy(
-            final String name, final Addresses sequencer, final String channels, final List<String> options) {
-        final List<String> servers = List.of(
-                "--set=client.sequencer.endpoints=" + sequencer.sequencerEndpoints(),
-                "--set=client.gateway.channel=" + channels);
-        return server(name, "proxy", "--dir", root().resolve(name), servers, options);
-    }
-
     /** Returns a stopped proxy of the sequencer on loopback, with a number from 0 and further settings. */
     public SupervisedServer localProxy(final int index, final String channels, final Map<String, String> further) {
         final Map<String, String> settings = new TreeMap<>(further);
         settings.put("proxy.listen", "127.0.0.1:" + proxyPort(index));
         settings.put("client.timeout", "5s");
-        return proxy("proxy" + index, SEQUENCER, channels, options(settings));
+        settings.put("client.sequencer.endpoints", SEQUENCER.sequencerEndpoints());
+        settings.put("client.gateway.channel", channels);
+        return server("proxy" + index, "proxy", "--dir", root.resolve("proxy" + index), options(settings));
     }
 
     /** Returns the TCP port of a {@link #localProxy}. */
     public static int proxyPort(final int index) {
         return PROXY_PORT_FIRST + index;
-    }
-
-    @Override
-    public ChildProcess launchServer(final String name, final Object... args) {
-        return ChildProcess.startCommand(name, logs(), serverCommand(List.of(), args));
     }
 
     /** As under systemd, a server has its own session. In that of the clients, it would starve on a busy machine. */
@@ -178,5 +231,11 @@ public final class PackagedDeployment extends TestDeployment {
 
     private List<String> launcher(final List<String> environment, final Object... args) {
         return installation.command(environment, expand(args).toList());
+    }
+
+    private static Stream<String> expand(final Object... args) {
+        return Stream.of(args)
+                .flatMap(arg -> arg instanceof List<?> list ? list.stream() : Stream.of(arg))
+                .map(Object::toString);
     }
 }

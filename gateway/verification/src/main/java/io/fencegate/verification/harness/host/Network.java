@@ -1,5 +1,6 @@
 package io.fencegate.verification.harness.host;
 
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;
 import java.util.HashSet;
@@ -24,28 +25,33 @@ public final class Network {
     private final Set<Integer> throttled = new HashSet<>();
     private final Set<Integer> blackholed = new HashSet<>();
 
+    private final NetworkOptions options;
     private final IntFunction<String> linkAddress;
+    /** The address family, as nftables names it. */
+    private final String ip;
+
     private final Tunnels tunnels;
     private int added;
 
-    /** Creates the hosts. */
+    /** Creates the hosts, with IPv4 and the MTU of Ethernet. */
     public Network(final int hosts) {
-        this(hosts, false);
+        this(hosts, new NetworkOptions(), false);
     }
 
     /** Creates the hosts. With tunnels, {@link #address} is inside them, and faults hit the encrypted packets. */
-    public Network(final int hosts, final boolean hasTunnels) {
-        linkAddress = hasTunnels ? Tunnels::underlayAddress : Network::address;
-        run(CLIENTS, "ip link add name switch type bridge");
-        run(CLIENTS, "ip address add " + linkAddress.apply(CLIENTS) + "/24 dev switch");
-        run(CLIENTS, "ip link set dev switch up");
+    public Network(final int hosts, final NetworkOptions options, final boolean hasTunnels) {
+        this.options = options;
+        ip = options.isIpv6() ? "ip6" : "ip";
+        linkAddress = hasTunnels ? Tunnels::underlayAddress : this::address;
+        run(CLIENTS, "ip link add name switch type bridge mcast_snooping 0");
+        configure(CLIENTS);
         while (added < hosts) {
             add();
         }
         final List<Integer> all = IntStream.concat(IntStream.range(0, hosts), IntStream.of(CLIENTS))
                 .boxed()
                 .toList();
-        tunnels = hasTunnels ? new Tunnels(all) : null;
+        tunnels = hasTunnels ? new Tunnels(all, this::address) : null;
     }
 
     /** Creates a host at an address that no other has had, and returns its number. It gets no tunnel. */
@@ -56,29 +62,18 @@ public final class Network {
         final int host = added++;
         run(CLIENTS, "ip netns add host" + host);
         run(CLIENTS, "ip link add name port" + host + " type veth peer name eth0 netns host" + host);
-        run(CLIENTS, "ip link set dev port" + host + " master switch up");
-        run(host, "ip address add " + linkAddress.apply(host) + "/24 dev eth0");
-        run(host, "ip link set dev eth0 up");
+        run(CLIENTS, "ip link set dev port" + host + " mtu " + options.mtu() + " master switch up");
+        configure(host);
         run(host, "ip link set dev lo up");
         return host;
     }
 
-    /**
-     * Creates a router that translates both addresses of TCP connections, and forwards them to the clients' host.
-     *
-     * @return the router's address
-     */
-    public String addNat() {
-        final int router = add();
-        Shell.run(Stream.concat(enter(router).stream(), Stream.of("sh", "-c", "echo 1 > /proc/sys/net/ipv4/ip_forward"))
-                .toArray(String[]::new));
+    private void configure(final int host) {
         run(
-                router,
-                "nft add table ip nat ; add chain ip nat in { type nat hook prerouting priority 0 ; } ;"
-                        + " add rule ip nat in ip protocol tcp dnat to " + address(CLIENTS) + " ;"
-                        + " add chain ip nat out { type nat hook postrouting priority 100 ; } ;"
-                        + " add rule ip nat out masquerade");
-        return address(router);
+                host,
+                "ip address add " + linkAddress.apply(host) + (options.isIpv6() ? "/64 nodad" : "/24") + " dev "
+                        + link(host));
+        run(host, "ip link set dev " + link(host) + " mtu " + options.mtu() + " up");
     }
 
     /** Removes a host whose processes have ended. Nothing responds at its address from then on. */
@@ -99,19 +94,29 @@ public final class Network {
                 "-ec",
                 "mount -t tmpfs probe /run; ip netns add probe; ip link add name switch type bridge;"
                         + " ip link add name port type veth peer name eth0; nft add table inet probe;"
-                        + " nft add chain inet probe nat '{ type nat hook postrouting priority 100; }'; openssl version; tc qdisc add dev port "
+                        + " openssl version; tc qdisc add dev port "
                         + RATE);
         return failure == null ? null : "needs root, nftables, iproute2 and openssl: " + failure;
     }
 
     /** Returns a host's IP address. */
-    public static String address(final int host) {
-        return "10.26.0." + (host + 1);
+    public String address(final int host) {
+        return (options.isIpv6() ? "fd26::" : "10.26.0.") + (host + 1);
+    }
+
+    /** Returns a host's address as it is written in a list of members or before a port. */
+    public String name(final int host) {
+        return options.isIpv6() ? "[" + address(host) + "]" : address(host);
+    }
+
+    /** Returns the wildcard address as it is written before a port. */
+    public String wildcard() {
+        return options.isIpv6() ? "[::]" : "0.0.0.0";
     }
 
     /** Returns the channel on which the clients receive the sequencer's responses. */
-    public static String clientEgress() {
-        return "aeron:udp?endpoint=" + address(CLIENTS) + ":0";
+    public String clientEgress() {
+        return "aeron:udp?endpoint=" + name(CLIENTS) + ":0";
     }
 
     /** Returns the prefix of a command that is to run on a host. */
@@ -128,12 +133,12 @@ public final class Network {
     /** Drops a percentage of the packets in one direction. They are dropped on arrival, so senders get no error. */
     public void drop(final List<Integer> from, final List<Integer> to, final int percent) {
         final String share = percent == 100 ? "" : " numgen random mod 100 lt " + percent;
-        to.forEach(host -> filter(host, "input", "ip saddr " + setOf(from) + share));
+        to.forEach(host -> filter(host, "input", ip + " saddr " + setOf(from) + share));
     }
 
     /** Drops all packets in one direction as they leave, so each send fails. */
     public void refuse(final List<Integer> from, final List<Integer> to) {
-        from.forEach(host -> filter(host, "output", "ip daddr " + setOf(to)));
+        from.forEach(host -> filter(host, "output", ip + " daddr " + setOf(to)));
     }
 
     /** Gives hosts a blackhole route to another, so each send and each connect fails. */
@@ -144,19 +149,21 @@ public final class Network {
 
     /** Drops the packets from one host to a TCP port of another. */
     public void block(final int from, final int to, final int port) {
-        filter(to, "input", "ip saddr " + linkAddress.apply(from) + " tcp dport " + port);
+        filter(to, "input", ip + " saddr " + linkAddress.apply(from) + " tcp dport " + port);
     }
 
     private String setOf(final List<Integer> hosts) {
         return hosts.stream().map(linkAddress::apply).collect(Collectors.joining(", ", "{ ", " }"));
     }
 
+    /** IPv6's neighbour discovery passes, as ARP does. */
     private void filter(final int host, final String hook, final String match) {
         filtered.add(host);
         run(
                 host,
                 "nft add table inet faults ; add chain inet faults " + hook + " { type filter hook " + hook
-                        + " priority 0 ; } ; add rule inet faults " + hook + " " + match + " drop");
+                        + " priority 0 ; } ; add rule inet faults " + hook + " meta l4proto != ipv6-icmp " + match
+                        + " drop");
     }
 
     /** Limits a host's link to 1 kB/s in each direction. */
@@ -170,7 +177,7 @@ public final class Network {
     public void heal() {
         filtered.forEach(host -> run(host, "nft delete table inet faults"));
         filtered.clear();
-        blackholed.forEach(host -> run(host, "ip route flush type blackhole"));
+        blackholed.forEach(host -> run(host, "ip " + (options.isIpv6() ? "-6" : "-4") + " route flush type blackhole"));
         blackholed.clear();
         for (final int host : throttled) {
             run(host, "tc qdisc delete dev eth0 root");
@@ -179,11 +186,26 @@ public final class Network {
         throttled.clear();
     }
 
-    /** Adds the traffic of the tunnels, if there are any, to a summary, and checks it. */
+    /** Describes the network and its traffic in a summary. In tunnels, an IP fragment is a VIOLATION. */
     public void check(final ResultLine summary) {
+        final long fragments = IntStream.concat(IntStream.range(0, added), IntStream.of(CLIENTS))
+                .mapToLong(Network::fragmentsOf)
+                .sum();
+        summary.with("network", tunnels != null ? "wireguard" : options.isIpv6() ? "ipv6" : "ipv4")
+                .with("mtu", options.mtu())
+                .with("ipFragments", fragments);
         if (tunnels != null) {
-            tunnels.check(summary);
+            summary.with("tunnelKiB", tunnels.bytesReceived() >> 10);
+            Checks.require(fragments == 0, () -> "datagrams exceeded the tunnels' MTU: fragments=" + fragments);
         }
+    }
+
+    private static long fragmentsOf(final int host) {
+        return run(host, "nstat --ignore --noupdate --zeros IpFragCreates Ip6FragCreates")
+                .lines()
+                .filter(line -> line.contains("FragCreates"))
+                .mapToLong(line -> Long.parseLong(line.split("\\s+")[1]))
+                .sum();
     }
 
     /** Returns the name of a host's link. */

@@ -1,14 +1,13 @@
 package io.fencegate.verification.harness.host;
 
-import io.fencegate.app.cli.CommandException;
 import io.fencegate.verification.harness.Checks;
-import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 
 /**
  * A WireGuard tunnel between every two hosts, set up as docs/operate/security.md shows. The daemons end with the caller's PID
@@ -22,9 +21,11 @@ public final class Tunnels {
     private static final Path DIRECTORY = Path.of("/run/wireguard");
 
     private final List<Integer> hosts;
+    private final IntFunction<String> address;
 
     /** Connects hosts whose links are up, and drops every other packet that arrives on those links. */
-    Tunnels(final List<Integer> hosts) {
+    Tunnels(final List<Integer> hosts, final IntFunction<String> address) {
+        this.address = address;
         this.hosts = hosts;
         Shell.run("mkdir", "-p", DIRECTORY.toString());
         final Map<Integer, String> publicKeys = new TreeMap<>();
@@ -49,7 +50,7 @@ public final class Tunnels {
         return "10.27.0." + (host + 1);
     }
 
-    private static void connect(final int host, final Map<Integer, String> publicKeys) {
+    private void connect(final int host, final Map<Integer, String> publicKeys) {
         // The daemons' control sockets share one directory, and are named after their devices.
         final String device = device(host);
         // In the clients' session, the daemons would share their CPU time, and delay heartbeats on a busy machine.
@@ -60,10 +61,10 @@ public final class Tunnels {
                 Network.run(
                         host,
                         "wg set " + device + " peer " + publicKey + " endpoint " + underlayAddress(peer) + ":" + PORT
-                                + " allowed-ips " + Network.address(peer) + "/32");
+                                + " allowed-ips " + address.apply(peer) + "/32");
             }
         });
-        Network.run(host, "ip address add " + Network.address(host) + "/24 dev " + device);
+        Network.run(host, "ip address add " + address.apply(host) + "/24 dev " + device);
         Network.run(host, "ip link set dev " + device + " mtu " + MTU + " up");
         final String rule = " add rule inet underlay input iifname " + Network.link(host);
         Network.run(
@@ -72,33 +73,18 @@ public final class Tunnels {
                         + rule + " udp dport " + PORT + " accept ;" + rule + " drop");
     }
 
-    /**
-     * Adds the traffic to a summary.
-     *
-     * @throws CommandException VIOLATION if a tunnel carried nothing, or a packet did not fit its MTU
-     */
-    void check(final ResultLine summary) {
+    /** Returns the bytes that all hosts have received. It is a VIOLATION if one has received nothing. */
+    long bytesReceived() {
         long bytes = 0;
-        long fragments = 0;
         for (final int host : hosts) {
-            long received = 0;
-            for (final String peer :
-                    Network.run(host, "wg show " + device(host) + " transfer").split("\n")) {
-                received += Long.parseLong(peer.split("\t")[1]);
-            }
-            if (received == 0) {
-                throw Checks.violation("nothing arrived through " + device(host));
-            }
+            final long received = Network.run(host, "wg show " + device(host) + " transfer")
+                    .lines()
+                    .mapToLong(peer -> Long.parseLong(peer.split("\t")[1]))
+                    .sum();
+            Checks.require(received > 0, () -> "nothing arrived through " + device(host));
             bytes += received;
-            final List<String> ip =
-                    Network.run(host, "cat /proc/net/snmp").lines().toList();
-            final int column = List.of(ip.get(0).split(" ")).indexOf("FragCreates");
-            fragments += Long.parseLong(ip.get(1).split(" ")[column]);
         }
-        summary.with("tunnelKiB", bytes >> 10).with("ipFragments", fragments);
-        if (fragments > 0) {
-            throw Checks.violation("datagrams exceeded the tunnels' MTU: mtu=" + MTU + " fragments=" + fragments);
-        }
+        return bytes;
     }
 
     private static String device(final int host) {

@@ -14,11 +14,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -35,8 +33,8 @@ public class SupervisedServer {
 
     private final String name;
     private final Path logs;
-    private final Supplier<ChildProcess> launcher;
-    private final List<Integer> exits = new ArrayList<>();
+    private final List<String> command;
+    private List<String> options;
 
     private Set<ExitCode> toleratedExits = Set.of();
     private ChildProcess process;
@@ -54,32 +52,19 @@ public class SupervisedServer {
      */
     public SupervisedServer(
             final String name, final Path logs, final List<String> command, final List<String> firstStartOptions) {
-        this(name, logs, launcherOf(name, logs, command, firstStartOptions));
-    }
-
-    /** Creates a stopped server. The launcher is called for each start, and must log to {@code NAME.log} in {@code logs}. */
-    public SupervisedServer(final String name, final Path logs, final Supplier<ChildProcess> launcher) {
         this.name = name;
         this.logs = logs;
-        this.launcher = launcher;
-    }
-
-    private static Supplier<ChildProcess> launcherOf(
-            final String name, final Path logs, final List<String> command, final List<String> firstStartOptions) {
-        final List<String> options = new ArrayList<>(firstStartOptions);
-        return () -> {
-            final List<String> all =
-                    Stream.concat(command.stream(), options.stream()).toList();
-            options.clear();
-            return ChildProcess.startCommand(name, logs, all);
-        };
+        this.command = command;
+        options = firstStartOptions;
     }
 
     /** Starts a new process without waiting for it. */
     public void start() {
         isRestartDue = false;
         logOffset = log().toFile().length();
-        process = launcher.get();
+        process = ChildProcess.startCommand(
+                name, logs, Stream.concat(command.stream(), options.stream()).toList());
+        options = List.of();
         readyLine = null;
         isWanted = true;
     }
@@ -95,7 +80,7 @@ public class SupervisedServer {
         } else if (isWanted && !process.isAlive()) {
             final int code = process.exitCode();
             kill();
-            exits.add(code);
+
             exitedNs = System.nanoTime();
             isRestartDue = code == ExitCode.LOST.code();
             if (!isRestartDue && toleratedExits.stream().noneMatch(exit -> exit.code() == code)) {
@@ -215,13 +200,6 @@ public class SupervisedServer {
     /** Returns whether the server is down and its supervisor will not restart it. */
     public boolean isDown() {
         return !isAlive() && !isWanted && !isRestartDue;
-    }
-
-    /** Returns and forgets the codes with which the server has exited by itself. */
-    public List<Integer> takeExits() {
-        final List<Integer> taken = List.copyOf(exits);
-        exits.clear();
-        return taken;
     }
 
     /** Returns the current or last process. */

@@ -1,6 +1,6 @@
 package io.fencegate.verification.harness.workload;
 
-/** What the clients of logs count. A run may be required to include each. */
+/** What the clients count. A run may be required to include each. */
 public enum Case {
     /** A remote holder has read up to its next offset. */
     TAKE_OVER("takeOvers"),
@@ -33,7 +33,9 @@ public enum Case {
     /** A short-lived name was written and deleted. */
     DELETION("deletions"),
     /** An earlier grant of a short-lived name was refused. */
-    STALE_NAME("staleNames");
+    STALE_NAME("staleNames"),
+    /** All of the many leases were renewed, and have kept their tokens. */
+    LEASE_ROUND("leaseRounds");
 
     private final String field;
 

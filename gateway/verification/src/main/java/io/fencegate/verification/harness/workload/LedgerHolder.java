@@ -12,7 +12,9 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.harness.Replies;
+import io.fencegate.verification.checker.log.StoredLogs;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.client.HistoryRecorder;
 import io.fencegate.verification.harness.client.RecordedClient;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.Words;
@@ -26,7 +28,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * A Java standby that takes the ledger over again and again, appends batches and takes snapshots. Its state is a digest
- * of all records, which {@link LogComparison} recomputes from the journal. Confined to its client's thread.
+ * of all records, which {@link StoredLogs} recomputes from the journal. Confined to its client's thread.
  */
 final class LedgerHolder implements LogState {
     static final String RESOURCE = "ledger";
@@ -42,7 +44,7 @@ final class LedgerHolder implements LogState {
     private final ClusterWorkload workload;
     private final Random random;
     private PolledLog log;
-    private long digest;
+    private int digest;
     private long snapshotPrevious;
     private int tenures;
 
@@ -51,11 +53,6 @@ final class LedgerHolder implements LogState {
         this.client = client;
         this.workload = workload;
         this.random = random;
-    }
-
-    /** Returns the digest of a state after one more record. */
-    static long digest(final long before, final long offset, final long token, final int crc) {
-        return ((before * 31 + offset) * 31 + token) * 0x9E3779B97F4A7C15L + crc;
     }
 
     void run(final BooleanSupplier isRunning) {
@@ -81,7 +78,8 @@ final class LedgerHolder implements LogState {
             try {
                 final Replies.Lock lock = new Replies.Lock(Ticket.format(grant), grant.token(), writer.nextOffset());
                 log.takeOver(writer);
-                workload.onTakenOver(grant.token(), digest);
+                workload.history().onStateBuilt(name, grant.token(), digest);
+                workload.coverage().add(Case.LEDGER_TAKE_OVER);
                 write(lock);
             } finally {
                 log.stepDown();
@@ -108,7 +106,7 @@ final class LedgerHolder implements LogState {
     private void snapshot(final long token) {
         final boolean trimsAll = tenures % 16 == 1;
         final long offset = trimsAll ? log.snapshotAndTrim() : log.snapshot();
-        workload.ledgerTrims().onAcknowledged(token, trimsAll ? offset : snapshotPrevious);
+        workload.history().onTrimmed(name, token, trimsAll ? offset : snapshotPrevious);
         snapshotPrevious = offset;
         workload.coverage().add(Case.SNAPSHOT);
     }
@@ -132,19 +130,19 @@ final class LedgerHolder implements LogState {
 
     @Override
     public void apply(final LogRecord record) {
-        digest = digest(digest, record.offset(), record.token(), RemoteHistory.crcOf(record.payload()));
+        digest = StoredLogs.digest(digest, record.offset(), record.token(), HistoryRecorder.crcOf(record.payload()));
     }
 
     @Override
     public void save(final DataOutputStream out) throws IOException {
         out.write(new byte[PADDING_LENGTH]);
-        out.writeLong(digest);
+        out.writeInt(digest);
     }
 
     @Override
     public void load(final DataInputStream in) throws IOException {
         in.readFully(new byte[PADDING_LENGTH]);
-        digest = in.readLong();
+        digest = in.readInt();
         workload.coverage().add(Case.SNAPSHOT_LOAD);
     }
 }

@@ -1,7 +1,6 @@
 package io.fencegate.verification.harness.workload;
 
 import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.harness.Replies;
@@ -11,8 +10,7 @@ import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.History;
-import io.fencegate.verification.history.HistoryHeader;
-import io.fencegate.verification.history.Transport;
+import io.fencegate.verification.history.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,18 +20,17 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records the calls of remote clients, and the appends of a {@link LedgerHolder}, each when it has ended. A reply names a record by its offset, and the checkers by
- * its position, so the final journal translates one into the other. Thread-safe.
+ * Records the calls of clients that learn no positions, each when it has ended. They name a record by its offset or its
+ * payload, and the final journal translates that for the checkers. Thread-safe.
  */
 public final class RemoteHistory {
     private final Queue<EventBuilder> events = new ConcurrentLinkedQueue<>();
     private final Set<Long> tokens = ConcurrentHashMap.newKeySet();
+    private final Set<String> withUnknownGrants = ConcurrentHashMap.newKeySet();
     private final AtomicLong ops = new AtomicLong();
-    private final HistoryRecorder clock;
+    private final HistoryRecorder recorder;
 
     /**
      * A remote client, which is also one reader.
@@ -44,15 +41,15 @@ public final class RemoteHistory {
     public record Client(String actor, String resource) {}
 
     /** Identifies a write in its call and in the journal. */
-    record Write(String resource, long token, long sequence, int crc) {
+    private record Write(String resource, long token, long sequence, int crc) {
         Write(final Event event) {
             this(event.resource(), event.token(), event.sequence(), event.crc());
         }
     }
 
     /** Creates an empty history with the time of the Java clients' recorder. */
-    public RemoteHistory(final HistoryRecorder clock) {
-        this.clock = clock;
+    public RemoteHistory(final HistoryRecorder recorder) {
+        this.recorder = recorder;
     }
 
     /** A client's reader starts at offset 0. */
@@ -65,6 +62,7 @@ public final class RemoteHistory {
         final long endedNs = System.nanoTime();
         final long op = ops.incrementAndGet();
         tokens.add(lock.token());
+        withUnknownGrants.add(client.resource());
         add(client, calledNs, EventKind.ACQUIRE_CALLED, op).clientId(op);
         add(client, endedNs, EventKind.ACQUIRE_ENDED, op)
                 .word(LeaseVerdict.GRANTED)
@@ -73,6 +71,34 @@ public final class RemoteHistory {
                 .token(lock.token())
                 .clientId(Ticket.parse(lock.ticket()).clientId());
         add(client, endedNs, EventKind.OPEN_ENDED, op).word(Verdict.OPENED).offset(lock.nextOffset() - 1);
+    }
+
+    /** Returns false if an acquire whose reply was lost may have raised a fence that no client knows of. */
+    boolean hasKnownGrants(final String resource) {
+        return !withUnknownGrants.contains(resource);
+    }
+
+    /**
+     * Records a write whose sequence its caller does not learn. No other write of the resource may have its payload.
+     *
+     * @param token the one under which it was acknowledged, or 0 if it is in doubt
+     */
+    public void onWritten(final Client client, final long calledNs, final long token, final byte[] payload) {
+        final long op = ops.incrementAndGet();
+        withUnknownGrants.add(client.resource());
+        add(client, calledNs, EventKind.WRITE_CALLED, op).token(token).crc(HistoryRecorder.crcOf(payload));
+        add(client, System.nanoTime(), EventKind.WRITE_ENDED, op)
+                .word(token == 0 ? Words.IN_DOUBT : Verdict.ACCEPTED.name());
+    }
+
+    void onTrimmed(final Client client, final long token, final long before) {
+        add(client, System.nanoTime(), EventKind.TRIM_ACKNOWLEDGED, 0)
+                .token(token)
+                .offset(before);
+    }
+
+    void onStateBuilt(final Client client, final long token, final int digest) {
+        add(client, System.nanoTime(), EventKind.STATE_BUILT, 0).token(token).crc(digest);
     }
 
     /** Returns whether a remote client has got a token. */
@@ -101,7 +127,7 @@ public final class RemoteHistory {
             add(client, calledNs, EventKind.WRITE_CALLED, first + i)
                     .token(lock.token())
                     .sequence(offset - lock.nextOffset() + 1 + i)
-                    .crc(crcOf(batch.get(i)))
+                    .crc(HistoryRecorder.crcOf(batch.get(i)))
                     .offset(offset + i)
                     .batch(i, batch.size());
             add(client, endedNs, EventKind.WRITE_ENDED, first + i)
@@ -131,32 +157,32 @@ public final class RemoteHistory {
         add(client, System.nanoTime(), EventKind.TAKEN_OVER, 0).token(token);
     }
 
-    /**
-     * Returns the whole history, once the clients have stopped.
-     *
-     * @param others the events of the Java clients
-     * @param journal the events of the final journal
-     */
-    public History merge(final List<Event> others, final List<Event> journal) {
+    /** Returns the whole history, once the clients have stopped: these calls, the recorder's, and the final journal. */
+    History merge(final List<Event> journal) {
         final Map<String, List<Event>> logs = new HashMap<>();
+        final Map<Write, Event> byPayload = new HashMap<>();
         for (final Event record : journal) {
             if (record.kind() == EventKind.JOURNALED_WRITE) {
                 logs.computeIfAbsent(record.resource(), name -> new ArrayList<>())
                         .add(record);
+                byPayload.putIfAbsent(new Write(record.resource(), 0, 0, record.crc()), record);
             }
         }
-        final List<Event> calls = new ArrayList<>(others);
-        events.forEach(event -> calls.add(locate(event, logs)));
+        final List<Event> calls = new ArrayList<>(recorder.events());
+        events.forEach(event -> calls.add(locate(identify(event, byPayload), logs)));
         final List<Event> all = appended(calls, journal);
         all.addAll(calls);
-        // Not sealed, which leaves out S6: an acquire whose reply was lost may raise a fence that nobody knows of.
-        final History history = new History(new HistoryHeader(Durability.PROCESS, false, Transport.STREAM));
-        HistoryRecorder.history(all, Durability.PROCESS, null, name -> true)
-                .events()
-                .forEach(history::add);
-        final long endNs = all.stream().mapToLong(Event::atNs).max().orElse(0);
-        journal.forEach(event -> history.add(copy(event, endNs, event.kind())));
-        return history;
+        return HistoryRecorder.history(all, journal, Durability.DISK);
+    }
+
+    /** A write that is not stored keeps sequence 0, which the checkers report if it was acknowledged. */
+    private static EventBuilder identify(final EventBuilder builder, final Map<Write, Event> byPayload) {
+        final Event call = builder.build();
+        final Event record = byPayload.get(new Write(call.resource(), 0, call.sequence(), call.crc()));
+        if (call.kind() != EventKind.WRITE_CALLED || record == null) {
+            return builder;
+        }
+        return builder.sequence(record.sequence()).token(call.token() == 0 ? record.token() : call.token());
     }
 
     /**
@@ -175,19 +201,10 @@ public final class RemoteHistory {
         for (final Event record : journal) {
             if (record.kind() == EventKind.JOURNALED_WRITE) {
                 atNs = Math.max(atNs, calledNs.getOrDefault(new Write(record), 0L));
-                appended.add(copy(record, atNs, EventKind.APPENDED));
+                appended.add(record.as(atNs, EventKind.APPENDED));
             }
         }
         return appended;
-    }
-
-    /** Returns the writes that were sent, whatever their outcome. */
-    Set<Write> sent() {
-        return events.stream()
-                .map(EventBuilder::build)
-                .filter(event -> event.kind() == EventKind.WRITE_CALLED)
-                .map(Write::new)
-                .collect(Collectors.toSet());
     }
 
     /** A reply that names an offset without a record keeps position 0, which the checkers report. */
@@ -204,29 +221,15 @@ public final class RemoteHistory {
                 .build();
     }
 
-    private static Event copy(final Event record, final long atNs, final EventKind kind) {
-        return Event.at(atNs, record.actor(), kind)
-                .resource(record.resource())
-                .clientId(record.clientId())
-                .token(record.token())
-                .sequence(record.sequence())
-                .crc(record.crc())
-                .record(record.generation(), record.position())
-                .build();
-    }
-
     private EventBuilder add(final Client client, final long atNs, final EventKind kind, final long op) {
-        final EventBuilder event =
-                clock.event(atNs, client.actor, kind).resource(client.resource).op(op);
+        final EventBuilder event = recorder.event(atNs, client.actor, kind)
+                .resource(client.resource)
+                .op(op);
         events.add(event);
         return event;
     }
 
     private static void describe(final EventBuilder event, final Replies.Entry record) {
-        event.offset(record.offset()).token(record.token()).crc(crcOf(record.payload()));
-    }
-
-    static int crcOf(final byte[] payload) {
-        return new PayloadCrc().compute(new UnsafeBuffer(payload), 0, payload.length);
+        event.offset(record.offset()).token(record.token()).crc(HistoryRecorder.crcOf(record.payload()));
     }
 }

@@ -24,12 +24,13 @@ import org.agrona.CloseHelper;
  * A remote client that takes one resource over again and again, and moves to the next proxy when it gets no reply. An
  * error that no fault explains ends it with an exception. It runs on a thread of its own, which another one controls.
  */
-public final class RemoteHolder {
+final class RemoteHolder {
     private static final int TIMEOUT_FIRST_MS = 700;
     private static final int TIMEOUT_MAX_MS = 8 * TIMEOUT_FIRST_MS;
     private static final int TTL_MS = 2_500;
     private static final int TTL_SHORT_MS = 300;
     private static final int WAIT_MS = 2_000;
+    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int APPENDS_MAX = 40;
     private static final int APPENDS_PER_RENEWAL = 8;
     private static final Set<String> UNANSWERED = Set.of("UNREACHABLE", "IN_DOUBT");
@@ -38,11 +39,10 @@ public final class RemoteHolder {
     private final RemoteHistory history;
     private final Coverage<Case> coverage;
     private final Random random;
-    private final List<Integer> ports;
-    private final long restNs;
+    private final int port;
     private final Trims trims;
     private RespConnection connection;
-    private int proxy;
+    private int moves;
 
     /** Doubles with each call that times out. A long page may need more than the first timeout on every attempt. */
     private int timeoutMs = TIMEOUT_FIRST_MS;
@@ -52,65 +52,50 @@ public final class RemoteHolder {
     private int tenures;
     private BooleanSupplier isRunning;
     private volatile boolean isSteady;
-    private volatile int steadyProxy = -1;
-
-    /**
-     * How a holder reaches the proxies.
-     *
-     * @param ports their TCP ports on loopback
-     * @param restMs its pause after each append, and after each call without a reply
-     */
-    public record Route(List<Integer> ports, long restMs) {}
+    private volatile boolean isAppendingSteadily;
 
     private RemoteHolder(
             final RemoteHistory.Client client,
             final RemoteHistory history,
             final Coverage<Case> coverage,
             final Random random,
-            final Route route,
+            final int port,
             final Trims trims) {
         this.client = client;
         this.history = history;
         this.coverage = coverage;
         this.random = random;
         this.trims = trims;
-        ports = route.ports();
-        restNs = TimeUnit.MILLISECONDS.toNanos(route.restMs());
-        proxy = random.nextInt(ports.size());
+        this.port = port;
         trims.onRead(client.actor(), 0);
     }
 
-    /** Creates the two holders of a resource. They trim only what both have read. */
-    public static List<RemoteHolder> pair(
+    /** Creates the two holders of a resource. The port leads each connection to the next proxy. They trim only what both have read. */
+    static List<RemoteHolder> pair(
             final String resource,
             final RemoteHistory history,
             final Coverage<Case> coverage,
             final Random random,
-            final Route route) {
+            final int port) {
         final Trims trims = new Trims();
         return Stream.of("remote0-", "remote1-")
                 .map(name -> new RemoteHistory.Client(name + resource, resource))
-                .map(client -> new RemoteHolder(client, history, coverage, new Random(random.nextLong()), route, trims))
+                .map(client -> new RemoteHolder(client, history, coverage, new Random(random.nextLong()), port, trims))
                 .toList();
     }
 
     /** Runs it on a thread that ends when the clients are stopped. */
-    public void start(final Clients clients) {
+    void start(final Clients clients) {
         clients.start(client.actor(), () -> run(clients));
     }
 
-    Trims trims() {
-        return trims;
-    }
-
     /** Sets whether it keeps a lock that it has and appends without a break, so that a fault hits an append. */
-    public void keepAppending(final boolean isOn) {
+    void keepAppending(final boolean isOn) {
         isSteady = isOn;
     }
 
-    /** Returns the proxy through which it keeps appending, or -1. */
-    public int steadyProxy() {
-        return steadyProxy;
+    boolean isAppendingSteadily() {
+        return isAppendingSteadily;
     }
 
     private void run(final Clients clients) {
@@ -122,7 +107,7 @@ public final class RemoteHolder {
             } catch (final IOException unanswered) {
                 // The lease, if there is one, is left to expire.
             }
-            steadyProxy = -1;
+            isAppendingSteadily = false;
         }
         CloseHelper.quietClose(connection);
     }
@@ -181,7 +166,8 @@ public final class RemoteHolder {
         if (before > trimmed) {
             try {
                 repeat("FG.TRIM", lock.ticket(), before);
-                trims.onAcknowledged(lock.token(), before);
+                trims.onAcknowledged(before);
+                history.onTrimmed(client, lock.token(), before);
                 coverage.add(Case.TRIM);
             } catch (final RespConnection.ErrorReply refused) {
                 require(refused, Verdict.STALE_TOKEN.name());
@@ -193,15 +179,15 @@ public final class RemoteHolder {
         long offset = lock.nextOffset();
         final int appends = 1 + random.nextInt(APPENDS_MAX);
         for (int i = 1; isRunning.getAsBoolean() && (i <= appends || isSteady); i++) {
-            steadyProxy = isSteady ? proxy : -1;
+            isAppendingSteadily = isSteady;
             final List<byte[]> batch = nextBatch(random);
             if (!append(lock, offset, batch) || i % APPENDS_PER_RENEWAL == 0 && !renew(lock)) {
                 break;
             }
             offset += batch.size();
-            LockSupport.parkNanos(restNs);
+            LockSupport.parkNanos(REST_NS);
         }
-        steadyProxy = -1;
+        isAppendingSteadily = false;
         try {
             repeat("FG.RELEASE", lock.ticket());
         } catch (final RespConnection.ErrorReply refused) {
@@ -228,7 +214,7 @@ public final class RemoteHolder {
     private boolean append(final Replies.Lock lock, final long offset, final List<byte[]> batch) throws IOException {
         final Object[] command = {"FG.APPEND", lock.ticket(), offset, batch};
         final long calledNs = System.nanoTime();
-        final int firstProxy = proxy;
+        final int movesBefore = moves;
         final boolean hangsUp = !isSteady && random.nextInt(6) == 0;
         String outcome = Words.IN_DOUBT;
         long replied = Event.NO_OFFSET;
@@ -245,7 +231,7 @@ public final class RemoteHolder {
             }
             outcome = Verdict.ACCEPTED.name();
             coverage.add(Case.APPEND);
-            if (isStored || !hangsUp && proxy != firstProxy) {
+            if (isStored || !hangsUp && moves != movesBefore) {
                 coverage.add(isStored ? Case.REPEAT_OF_STORED : Case.FAILOVER);
             }
             return true;
@@ -323,21 +309,22 @@ public final class RemoteHolder {
                 throw reply;
             }
             moveOn();
-            LockSupport.parkNanos(restNs);
+            LockSupport.parkNanos(REST_NS);
             throw new IOException(failed);
         }
     }
 
-    /** An acquire is also without a result if its lease ends, or a successor opens, before its fence is raised. */
+    /** An acquire also has no result while grants are withheld, or if its lease ends before its fence is raised. */
     private static boolean isUnanswered(final Object[] command, final RespConnection.ErrorReply reply) {
         return UNANSWERED.contains(reply.verdict())
                 || command[0].equals("FG.ACQUIRE")
-                        && Set.of("STALE_TOKEN", "LEASE_LOST").contains(reply.verdict());
+                        && Set.of("STALE_TOKEN", "LEASE_LOST", "GRANTS_WITHHELD")
+                                .contains(reply.verdict());
     }
 
     private RespConnection connected() throws IOException {
         if (connection == null) {
-            connection = new RespConnection(ports.get(proxy), TIMEOUT_FIRST_MS);
+            connection = new RespConnection(port, TIMEOUT_FIRST_MS);
         }
         return connection;
     }
@@ -345,7 +332,7 @@ public final class RemoteHolder {
     private void moveOn() {
         CloseHelper.quietClose(connection);
         connection = null;
-        proxy = (proxy + 1) % ports.size();
+        moves++;
     }
 
     private static void require(final RespConnection.ErrorReply refused, final String verdict) {

@@ -2,9 +2,9 @@ package io.fencegate.verification.harness.workload;
 
 import io.fencegate.core.grant.Grant;
 import io.fencegate.verification.harness.Coverage;
+import io.fencegate.verification.harness.client.Payload;
 import io.fencegate.verification.harness.client.RecordedClient;
-import io.fencegate.verification.harness.load.Payload;
-import io.fencegate.verification.harness.load.WriteTracker;
+import io.fencegate.verification.harness.client.RecordedWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -50,16 +50,16 @@ final class ShortLivedNames {
     }
 
     private void hold(final Grant grant, final boolean writes, final BooleanSupplier isRunning) {
-        final WriteTracker tracker = client.open(grant, payload);
-        while (isRunning.getAsBoolean() && !tracker.isSettled()) {
+        final RecordedWriter writer = client.open(grant, payload);
+        while (isRunning.getAsBoolean() && !writer.isSettled()) {
             client.poll(0);
         }
-        if (writes && tracker.isOpened() && !tracker.isOver()) {
-            tracker.write();
-            if (!tracker.isOver() && tracker.delete()) {
+        if (writes && writer.isOpened() && !writer.isOver()) {
+            writer.write();
+            if (!writer.isOver() && writer.delete()) {
                 coverage.add(Case.DELETION);
             }
         }
-        tracker.close();
+        writer.close();
     }
 }

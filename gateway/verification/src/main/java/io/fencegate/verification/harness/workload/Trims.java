@@ -3,13 +3,10 @@ package io.fencegate.verification.harness.workload;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /** The trims of one resource, and how far its readers have come. Thread-safe. */
 final class Trims {
     private final Map<String, Long> unreadByReader = new HashMap<>();
-    private final NavigableMap<Long, Long> acknowledgedByToken = new TreeMap<>();
     private long acknowledged;
 
     /** Notes the offset from which a reader will continue. Every reader must report 0 before the first trim. */
@@ -22,18 +19,12 @@ final class Trims {
         return Collections.min(unreadByReader.values());
     }
 
-    synchronized void onAcknowledged(final long token, final long before) {
-        acknowledgedByToken.merge(token, before, Math::max);
+    synchronized void onAcknowledged(final long before) {
         acknowledged = Math.max(acknowledged, before);
     }
 
     /** Returns the offset of the highest acknowledged trim, or 0. */
     synchronized long acknowledged() {
         return acknowledged;
-    }
-
-    /** Returns the offset of each holder's highest acknowledged trim. */
-    synchronized Map<Long, Long> acknowledgedByToken() {
-        return new TreeMap<>(acknowledgedByToken);
     }
 }

@@ -31,7 +31,7 @@ final class NetworkPolicies {
         final List<String> matches = new ArrayList<>(List.of(
                 "iif lo",
                 "ct state established,related",
-                "ip saddr " + Network.address(Network.CLIENTS) + " tcp dport " + pod.port("metrics")));
+                "ip saddr " + pod.kubeletAddress() + " tcp dport " + pod.port("metrics")));
         for (final Manifest policy : policies) {
             policy.get("spec").requireOnly("a NetworkPolicy", "podSelector", "policyTypes", "ingress");
             for (final Manifest rule : policy.list("spec.ingress")) {

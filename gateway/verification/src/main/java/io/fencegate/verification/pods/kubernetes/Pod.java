@@ -159,7 +159,12 @@ public final class Pod {
 
     /** Returns its IP address. */
     public String address() {
-        return Network.address(host);
+        return node.network().address(host);
+    }
+
+    /** Returns the address from which its probes come. */
+    String kubeletAddress() {
+        return node.network().address(Network.CLIENTS);
     }
 
     /** Returns whether it is ready, and not being deleted. */

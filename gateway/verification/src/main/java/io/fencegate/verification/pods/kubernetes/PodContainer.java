@@ -62,10 +62,7 @@ final class PodContainer {
         if (spec.has("command")) {
             launch.entrypoint(spec.texts("command"));
         }
-        server = new SupervisedServer(
-                name,
-                site.logs(),
-                () -> ChildProcess.startCommand(name, site.logs(), launch.command(spec.texts("args"))));
+        server = new SupervisedServer(name, site.logs(), launch.command(spec.texts("args")), List.of());
         resetProbes();
     }
 

@@ -12,9 +12,11 @@ import io.fencegate.verification.checker.Properties;
 import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.checker.fact.Violation;
 import io.fencegate.verification.harness.client.Clients;
+import io.fencegate.verification.harness.client.HistoryRecorder;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,6 +28,7 @@ class RemoteHistoryTest {
 
     private final RemoteHistory history = new RemoteHistory(new Clients().recorder());
     private final List<Event> journal = new ArrayList<>();
+    private final List<Long> tokens = new ArrayList<>();
     private Replies.Lock first;
 
     @BeforeEach
@@ -120,7 +123,7 @@ class RemoteHistoryTest {
 
         assertEquals(
                 List.of(EventKind.APPENDED, EventKind.APPENDED, EventKind.TAKEN_OVER, EventKind.APPENDED),
-                history.merge(List.of(), journal).events().stream()
+                history.merge(journal).events().stream()
                         .map(Event::kind)
                         .filter(kind -> kind == EventKind.APPENDED || kind == EventKind.TAKEN_OVER)
                         .toList());
@@ -133,9 +136,47 @@ class RemoteHistoryTest {
         assertViolates(Property.S9);
     }
 
+    @Test
+    void writesWithoutSequencesAreFoundByTheirPayloads() {
+        writeWithoutSequence(first.token(), "c");
+        writeWithoutSequence(0, "stored in doubt");
+        writeWithoutSequence(0, "absent in doubt");
+        store(first, 3, "c");
+        store(first, 4, "stored in doubt");
+        assertEquals(List.of(), violations());
+    }
+
+    @Test
+    void aWriteWithoutASequenceThatIsMissing() {
+        writeWithoutSequence(first.token(), "c");
+        assertViolates(Property.S5);
+    }
+
+    @Test
+    void aWriteWithoutASequenceThatIsStoredTwice() {
+        writeWithoutSequence(first.token(), "c");
+        store(first, 3, "c");
+        store(first, 4, "c");
+        assertViolates(Property.S5);
+    }
+
+    @Test
+    void writesWithoutSequencesThatAreStoredInAnotherOrder() {
+        writeWithoutSequence(first.token(), "c");
+        writeWithoutSequence(first.token(), "d");
+        store(first, 3, "d");
+        store(first, 4, "c");
+        assertViolates(Property.S4);
+    }
+
+    private void writeWithoutSequence(final long token, final String text) {
+        history.onWritten(CLIENT, System.nanoTime(), token, text.getBytes(US_ASCII));
+    }
+
     private Replies.Lock acquire(final long serial, final long nextOffset) {
         final Grant grant = new Grant(CLIENT.resource(), Token.of(1, serial), 7, 1_000, 0);
         final Replies.Lock lock = new Replies.Lock(Ticket.format(grant), grant.token(), nextOffset);
+        tokens.add(lock.token());
         history.onAcquired(CLIENT, System.nanoTime(), lock);
         return lock;
     }
@@ -156,7 +197,7 @@ class RemoteHistoryTest {
                 .resource(CLIENT.resource())
                 .token(lock.token())
                 .sequence(sequence)
-                .crc(RemoteHistory.crcOf(text.getBytes(US_ASCII)))
+                .crc(HistoryRecorder.crcOf(text.getBytes(US_ASCII)))
                 .record(1, journal.size() + 1)
                 .build());
     }
@@ -165,8 +206,22 @@ class RemoteHistoryTest {
         return new Replies.Entry(offset, first.token(), text.getBytes(US_ASCII));
     }
 
+    /** The journal, with the fence of each acquire before its token's writes. */
+    private List<Event> fenced() {
+        final Stream<Event> fences = tokens.stream()
+                .map(token -> Event.at(0, "gateway", EventKind.JOURNALED_FENCE)
+                        .resource(CLIENT.resource())
+                        .clientId(7)
+                        .token(token)
+                        .build());
+        return Stream.concat(fences, journal.stream())
+                .sorted(Comparator.comparingLong(Event::token))
+                .toList();
+    }
+
     private List<Violation> violations() {
-        return Properties.check(history.merge(List.of(), journal)).violations();
+        return Properties.checkComplete(history.merge(fenced()), history::hasKnownGrants)
+                .violations();
     }
 
     private void assertViolates(final Property property) {

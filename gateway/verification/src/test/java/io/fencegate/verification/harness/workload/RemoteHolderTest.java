@@ -15,7 +15,6 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,8 +36,8 @@ final class RemoteHolderTest {
 
         try (ServerSocket proxy = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             threads.submit(() -> accept(proxy, threads));
-            final RemoteHolder.Route route = new RemoteHolder.Route(List.of(proxy.getLocalPort()), 1);
-            RemoteHolder.pair(GRANT.resource(), history, coverage, new Random(1), route)
+
+            RemoteHolder.pair(GRANT.resource(), history, coverage, new Random(1), proxy.getLocalPort())
                     .get(0)
                     .start(clients);
 
