@@ -4,7 +4,6 @@ import io.fencegate.app.output.Terminal;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.verification.harness.TestCommand;
 import java.nio.file.Path;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -73,17 +72,17 @@ public final class CapacityCommand extends TestCommand {
         final Load load = load();
         printNotice("filling the state machine with " + leases + " leases, then expiring them ...");
         final ServiceFigures service = new ServiceRun(load).run();
-        print(CapacityTable.rows(load, service));
+        print(service.line(load));
         boolean holds = service.granted() == leases && service.ticks().workMost() <= WORK_PER_TICK_MAX;
         if (!serviceOnly) {
             try (LocalDeployment deployment = LocalDeployment.open(keep, "fencegate-capacity-")) {
                 final ClusterRun run = new ClusterRun(load, nodes, deployment.directory());
                 printNotice("filling a cluster, then restarting it from a snapshot ...");
                 final ClusterFigures cluster = run.snapshotAndStart();
-                print(CapacityTable.rows(nodes, load, cluster));
+                print(cluster.line().with("nodes", nodes));
                 holds &= cluster.termsLost() == 0 && cluster.leasesLoaded() == leases;
                 printNotice("filling a cluster, then expiring all leases at once ...");
-                print(CapacityTable.rows(run.expire(cluster.fillNs())));
+                print(ClusterFigures.line("expiry", run.expire(cluster.fillNs())));
             }
         }
         return exitCode(holds);
@@ -108,9 +107,5 @@ public final class CapacityCommand extends TestCommand {
                     + "; set FENCEGATE_JVM_ARGS=-Xmx" + (needed >> 30) + "g or more");
         }
         return new Load(leases, holders, nameLength);
-    }
-
-    private void print(final List<CapacityTable.Row> rows) {
-        rows.forEach(row -> print(isJson() ? row.json().toString() : row.line()));
     }
 }

@@ -1,5 +1,8 @@
 package io.fencegate.verification.capacity;
 
+import io.fencegate.verification.harness.ResultLine;
+import java.util.concurrent.TimeUnit;
+
 /**
  * What a cluster did with many leases.
  *
@@ -16,4 +19,19 @@ record ClusterFigures(
         LoadedCluster.Pause snapshot,
         long termsLost,
         long loadedStartNs,
-        long leasesLoaded) {}
+        long leasesLoaded) {
+    ResultLine line() {
+        return line("snapshot", snapshot)
+                .with("elections", termsLost)
+                .with("fillMs", TimeUnit.NANOSECONDS.toMillis(fillNs))
+                .with("startEmptyMs", TimeUnit.NANOSECONDS.toMillis(emptyStartNs))
+                .with("startLoadedMs", TimeUnit.NANOSECONDS.toMillis(loadedStartNs))
+                .with("leasesLoaded", leasesLoaded);
+    }
+
+    static ResultLine line(final String name, final LoadedCluster.Pause pause) {
+        return new ResultLine()
+                .with(name + "Ms", TimeUnit.NANOSECONDS.toMillis(pause.tookNs()))
+                .with(name + "WaitMaxMs", TimeUnit.NANOSECONDS.toMillis(pause.longestNs()));
+    }
+}

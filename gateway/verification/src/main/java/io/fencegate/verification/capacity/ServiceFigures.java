@@ -1,5 +1,8 @@
 package io.fencegate.verification.capacity;
 
+import io.fencegate.verification.harness.ResultLine;
+import java.util.concurrent.TimeUnit;
+
 /**
  * What the sequencer's service did with many leases.
  *
@@ -20,4 +23,18 @@ record ServiceFigures(
         long heapBytes,
         long listNs,
         long snapshotBytes,
-        long encodeNs) {}
+        long encodeNs) {
+    ResultLine line(final Load load) {
+        final ResultLine line = new ResultLine()
+                .with("leases", load.leases())
+                .with("clients", load.clients())
+                .with("heapBytesPerLease", heapBytes / load.leases())
+                .with("snapshotBytes", snapshotBytes)
+                .with("snapshotEncodeMs", TimeUnit.NANOSECONDS.toMillis(encodeNs))
+                .with("listCpuMaxUs", TimeUnit.NANOSECONDS.toMicros(listNs));
+        fill.appendTo(line, "grant");
+        ticks.appendTo(line, "tick");
+        commands.appendTo(line, "command");
+        return line;
+    }
+}

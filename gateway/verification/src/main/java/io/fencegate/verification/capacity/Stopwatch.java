@@ -1,13 +1,14 @@
 package io.fencegate.verification.capacity;
 
+import io.fencegate.verification.harness.ResultLine;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.concurrent.TimeUnit;
 
 /** Times and work of one kind of callback: how many there were, and the longest. One thread. */
 final class Stopwatch {
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     private long count;
-    private long totalNs;
     private long longestNs;
     private long longestCpuNs;
     private long workMost;
@@ -24,7 +25,7 @@ final class Stopwatch {
     void stop() {
         final long ns = System.nanoTime() - beganNs;
         count++;
-        totalNs += ns;
+
         longestNs = Math.max(longestNs, ns);
         longestCpuNs = Math.max(longestCpuNs, threads.getCurrentThreadCpuTime() - beganCpuNs);
     }
@@ -38,14 +39,6 @@ final class Stopwatch {
         return count;
     }
 
-    long totalNs() {
-        return totalNs;
-    }
-
-    long longestNs() {
-        return longestNs;
-    }
-
     /** The longest by what it took of a processor: what the machine did meanwhile is left out. */
     long longestCpuNs() {
         return longestCpuNs;
@@ -54,5 +47,11 @@ final class Stopwatch {
     /** The most work of one callback. */
     long workMost() {
         return workMost;
+    }
+
+    void appendTo(final ResultLine line, final String name) {
+        line.with(name + "MaxUs", TimeUnit.NANOSECONDS.toMicros(longestNs))
+                .with(name + "CpuMaxUs", TimeUnit.NANOSECONDS.toMicros(longestCpuNs))
+                .with(name + "EventsMax", workMost);
     }
 }

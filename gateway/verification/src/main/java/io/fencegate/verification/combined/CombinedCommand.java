@@ -6,8 +6,9 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.driver.Drivers;
 import io.fencegate.codecs.internal.FileTree;
-import io.fencegate.verification.combined.model.Count;
+import io.fencegate.verification.combined.client.Count;
 import io.fencegate.verification.harness.Coverage;
+import io.fencegate.verification.harness.Faults;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
@@ -18,6 +19,7 @@ import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.host.SyncDelay;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
@@ -60,6 +62,13 @@ public final class CombinedCommand extends IsolatedCommand {
                     + " short round.")
     private Integer minutes;
 
+    @Option(
+            names = "--only",
+            paramLabel = "STEP",
+            split = ",",
+            description = "Take only these of a round's steps, and its import.")
+    private List<String> only = new ArrayList<>();
+
     @Option(names = "--checkout", paramLabel = "DIR", description = "Test the product built in another checkout.")
     private Path checkout;
 
@@ -80,7 +89,8 @@ public final class CombinedCommand extends IsolatedCommand {
     @Override
     public Integer call() {
         requirePositive("the time", "--minutes", minutes);
-        return isolate(CombinedCommand::obstacle, keep, () -> run(seedOption.draw()));
+        final List<Step> steps = Faults.select("--only", only, List.of(Step.values()));
+        return isolate(CombinedCommand::obstacle, keep, () -> run(steps, seedOption.draw()));
     }
 
     /** Returns why this machine cannot run the test, or null if it can. */
@@ -89,7 +99,7 @@ public final class CombinedCommand extends IsolatedCommand {
         return obstacle != null ? obstacle : SyncDelay.obstacle();
     }
 
-    private boolean run(final long first) {
+    private boolean run(final List<Step> steps, final long first) {
         CLIENT_LOG.setLevel(Level.SEVERE);
         final Path home = MountNamespace.ROOT.resolve("product");
         final Installation installation = new Installation(
@@ -103,7 +113,7 @@ public final class CombinedCommand extends IsolatedCommand {
         int rounds = 0;
         try (MediaDriver driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()))) {
             do {
-                runRound(installation, driver.aeronDirectoryName(), first + rounds++, totals);
+                runRound(installation, driver.aeronDirectoryName(), steps, first + rounds++, totals);
             } while (minutes != null && System.nanoTime() - fromNs < TimeUnit.MINUTES.toNanos(minutes));
         }
         final ResultLine summary = new ResultLine()
@@ -122,11 +132,12 @@ public final class CombinedCommand extends IsolatedCommand {
     private void runRound(
             final Installation installation,
             final String aeronDirectory,
+            final List<Step> steps,
             final long roundSeed,
             final Coverage<Count> totals) {
         // The first numbers of Random differ little between neighbouring seeds.
         final Random random = new Random(new Random(roundSeed).nextLong());
-        final Plan plan = minutes == null ? Plan.brief(random) : Plan.draw(STEPS_PER_ROUND, random);
+        final Plan plan = (minutes == null ? Plan.brief(random) : Plan.draw(STEPS_PER_ROUND, random)).only(steps);
         printNotice("round: seed=" + roundSeed + " settings=" + plan.settings());
         final Path root = MountNamespace.ROOT.resolve("round" + roundSeed);
         final PackagedDeployment deployment = new PackagedDeployment(installation, root, isQuickCheck());

@@ -3,7 +3,7 @@ package io.fencegate.verification.combined;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.verification.combined.client.ContentCheck;
-import io.fencegate.verification.combined.model.Count;
+import io.fencegate.verification.combined.client.Count;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Coverage;
 import java.util.List;

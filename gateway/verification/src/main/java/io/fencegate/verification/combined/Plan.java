@@ -1,7 +1,7 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.checker.model.PartitionModel;
 import io.fencegate.verification.harness.Faults;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -92,6 +92,16 @@ record Plan(Map<String, String> settings, int proxied, List<Entry> entries) {
         }
         entries.add(random.nextInt(1 + count / 5), new Entry(REPLICATED, Step.IMPORT));
         return new Plan(settings, random.nextInt(PartitionModel.COUNT), entries);
+    }
+
+    /** Returns the plan with only some kinds of step. The imports stay, because they make a partition replicated. */
+    Plan only(final List<Step> steps) {
+        return new Plan(
+                settings,
+                proxied,
+                entries.stream()
+                        .filter(entry -> entry.step == Step.IMPORT || steps.contains(entry.step))
+                        .toList());
     }
 
     /** With the defaults, a light load would never fill a segment, the fence table or the Raft log. */

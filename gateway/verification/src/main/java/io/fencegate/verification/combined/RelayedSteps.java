@@ -8,9 +8,9 @@ import io.fencegate.client.error.FencegateException;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.harness.RespConnection;
 import io.fencegate.harness.TcpForwarder;
-import io.fencegate.verification.combined.model.ResourceModel;
-import io.fencegate.verification.combined.model.StoredRecord;
-import io.fencegate.verification.combined.model.Write;
+import io.fencegate.verification.checker.model.ResourceModel;
+import io.fencegate.verification.checker.model.StoredRecord;
+import io.fencegate.verification.checker.model.Write;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.PackagedDeployment;
@@ -72,7 +72,7 @@ final class RelayedSteps {
                 write(held);
                 servers.restartProxy();
                 write(held);
-                require(held.isConfirmed(), "a lock was lost in the rotation of a secret");
+                Checks.require(held.isConfirmed(), () -> "a lock was lost in the rotation of a secret");
             }
         });
     }
@@ -85,12 +85,12 @@ final class RelayedSteps {
             try (RetainedLease retained = first.retain()) {
                 first.close();
                 servers.restartProxy();
-                require(retained.isConfirmed(), "a retained lease was lost");
-                withConnection(rival -> require(
+                Checks.require(retained.isConfirmed(), () -> "a retained lease was lost");
+                withConnection(rival -> Checks.require(
                         tryAcquire(rival, resource.name(), Duration.ZERO).isEmpty(),
-                        "a retained lease has a second holder"));
+                        () -> "a retained lease has a second holder"));
                 try (HeldLock again = acquire(connection, resource.name())) {
-                    require(again.token() == token, "a retained lease has changed its token");
+                    Checks.require(again.token() == token, () -> "a retained lease has changed its token");
                     write(again);
                 }
             }
@@ -114,7 +114,7 @@ final class RelayedSteps {
                 try (HeldLock held = acquire(connection, resource.name())) {
                     writeBatch(held);
                     write(held);
-                    require(held.isConfirmed(), "a lock was lost on a slow link");
+                    Checks.require(held.isConfirmed(), () -> "a lock was lost on a slow link");
                 }
             });
         } catch (final IOException failed) {
@@ -131,8 +131,7 @@ final class RelayedSteps {
                 .toList();
         final List<Receipt> receipts = held.writeAtomic(batch);
         for (int i = 0; i < writes.size(); i++) {
-            writes.get(i).onOffset(receipts.get(i).offset());
-            writes.get(i).onAcknowledged(receipts.get(i).position());
+            writes.get(i).onReceipt(receipts.get(i));
         }
     }
 
@@ -149,7 +148,7 @@ final class RelayedSteps {
         deployment.supervisor().sleep(DETACH_MS);
         held.close();
         deployment.supervisor().awaitAtMost(HAND_OVER_MS, next::isDone);
-        require(next.isDone(), "a dead waiter was not skipped: resource=" + name);
+        Checks.require(next.isDone(), () -> "a dead waiter was not skipped: resource=" + name);
         next.join().close();
     }
 
@@ -174,10 +173,7 @@ final class RelayedSteps {
 
     private void write(final HeldLock held) {
         final byte[] payload = nextPayload(0);
-        final Write write = resource.add(held.token(), StoredRecord.contentOf(payload));
-        final Receipt receipt = held.write(payload);
-        write.onOffset(receipt.offset());
-        write.onAcknowledged(receipt.position());
+        resource.add(held.token(), StoredRecord.contentOf(payload)).send(() -> held.write(payload));
     }
 
     private byte[] nextPayload(final int paddingLength) {
@@ -206,12 +202,6 @@ final class RelayedSteps {
             return connection.lock(name, TTL).tryAcquire(wait);
         } catch (final InterruptedException unexpected) {
             throw new IllegalStateException(unexpected);
-        }
-    }
-
-    private static void require(final boolean condition, final String violation) {
-        if (!condition) {
-            throw Checks.violation(violation);
         }
     }
 }

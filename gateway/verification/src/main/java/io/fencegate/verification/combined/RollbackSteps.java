@@ -2,7 +2,7 @@ package io.fencegate.verification.combined;
 
 import io.fencegate.core.grant.Grant;
 import io.fencegate.verification.combined.client.ContentCheck;
-import io.fencegate.verification.combined.model.Count;
+import io.fencegate.verification.combined.client.Count;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.Refusals;

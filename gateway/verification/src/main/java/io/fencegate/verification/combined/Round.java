@@ -2,9 +2,9 @@ package io.fencegate.verification.combined;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.output.Terminal;
+import io.fencegate.verification.checker.model.PartitionModel;
+import io.fencegate.verification.combined.client.Count;
 import io.fencegate.verification.combined.client.Logins;
-import io.fencegate.verification.combined.model.Count;
-import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Coverage;

@@ -3,7 +3,7 @@ package io.fencegate.verification.combined;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.StoredCeiling;
-import io.fencegate.verification.combined.model.Count;
+import io.fencegate.verification.combined.client.Count;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;

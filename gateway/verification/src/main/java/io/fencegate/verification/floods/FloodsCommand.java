@@ -69,12 +69,9 @@ public final class FloodsCommand extends TestCommand {
                 gateway.prioritiseGateway();
             }
             gateway.warmUp();
-            if (!isJson()) {
-                FloodRow.head().forEach(terminal()::print);
-            }
+
             for (final Flood flood : floods) {
-                final FloodRow row = gateway.measure(flood, blocks, BLOCK_NS);
-                print(isJson() ? row.json().toString() : row.line());
+                print(gateway.measure(flood, blocks, BLOCK_NS).line());
             }
         }
         return ExitCode.DONE.code();

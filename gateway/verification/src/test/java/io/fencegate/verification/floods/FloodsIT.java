@@ -57,9 +57,11 @@ class FloodsIT {
         }
 
         rows.forEach((flood, row) -> {
-            assertTrue(row.sent() > 0, row::line);
-            assertTrue(row.memoryBytes() < MEMORY_MAX, row::line);
-            assertTrue(row.journaled() < JOURNALED_MAX + (flood == Flood.NAMES ? NAMES_MAX : 0), row::line);
+            assertTrue(row.sent() > 0, () -> row.line().line(false));
+            assertTrue(row.memoryBytes() < MEMORY_MAX, () -> row.line().line(false));
+            assertTrue(
+                    row.journaled() < JOURNALED_MAX + (flood == Flood.NAMES ? NAMES_MAX : 0),
+                    () -> row.line().line(false));
         });
         assertRefused(Verdict.MALFORMED, rows.get(Flood.GARBAGE));
         if (TestForm.IS_FULL) {
@@ -76,7 +78,9 @@ class FloodsIT {
     private static void assertUnharmed(final FloodRow row) {
         final long beside = row.roundTrips().subjects().get(0).getTotalCount();
         final long alone = row.roundTrips().baselines().get(0).getTotalCount();
-        assertTrue(beside * SLOWER_MAX > alone, () -> "beside=" + beside + " alone=" + alone + " " + row.line());
+        assertTrue(
+                beside * SLOWER_MAX > alone,
+                () -> "beside=" + beside + " alone=" + alone + " " + row.line().line(false));
     }
 
     /** Without this the neighbour would wait for a core behind the flood, whatever the gateway does. */
@@ -91,8 +95,11 @@ class FloodsIT {
 
     private static void assertRefused(final Verdict verdict, final FloodRow row) {
         final Set<Verdict> others = Set.of(verdict, Verdict.OVERLOADED);
-        assertTrue(row.refused().getOrDefault(verdict, 0L) > 0, row::line);
-        assertEquals(Set.of(), difference(row.refused().keySet(), others), row::line);
+        assertTrue(row.refused().getOrDefault(verdict, 0L) > 0, () -> row.line().line(false));
+        assertEquals(
+                Set.of(),
+                difference(row.refused().keySet(), others),
+                () -> row.line().line(false));
     }
 
     private static Set<Verdict> difference(final Set<Verdict> found, final Set<Verdict> expected) {

@@ -3,7 +3,7 @@ package io.fencegate.verification.combined.client;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.codecs.WireLimits;
-import io.fencegate.verification.combined.model.LogModel;
+import io.fencegate.verification.checker.model.LogModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

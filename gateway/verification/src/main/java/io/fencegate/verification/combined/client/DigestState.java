@@ -2,8 +2,8 @@ package io.fencegate.verification.combined.client;
 
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.LogState;
-import io.fencegate.verification.combined.model.LogModel;
-import io.fencegate.verification.combined.model.StoredRecord;
+import io.fencegate.verification.checker.model.LogModel;
+import io.fencegate.verification.checker.model.StoredRecord;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.fencegate.verification.combined.client;
 
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.verification.combined.model.ResourceModel;
-import io.fencegate.verification.combined.model.StoredRecord;
+import io.fencegate.verification.checker.model.ResourceModel;
+import io.fencegate.verification.checker.model.StoredRecord;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;

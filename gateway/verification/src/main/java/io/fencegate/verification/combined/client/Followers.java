@@ -1,8 +1,7 @@
 package io.fencegate.verification.combined.client;
 
-import io.fencegate.verification.combined.model.Count;
-import io.fencegate.verification.combined.model.PartitionModel;
-import io.fencegate.verification.combined.model.ResourceModel;
+import io.fencegate.verification.checker.model.PartitionModel;
+import io.fencegate.verification.checker.model.ResourceModel;
 import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.PackagedDeployment;

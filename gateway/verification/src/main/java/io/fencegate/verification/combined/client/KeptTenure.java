@@ -3,7 +3,7 @@ package io.fencegate.verification.combined.client;
 import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
-import io.fencegate.verification.combined.model.LogModel;
+import io.fencegate.verification.checker.model.LogModel;
 import io.fencegate.verification.harness.Checks;
 import java.util.List;
 import java.util.Random;

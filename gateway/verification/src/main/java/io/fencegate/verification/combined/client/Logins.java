@@ -2,7 +2,7 @@ package io.fencegate.verification.combined.client;
 
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.login.LoginFile;
-import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.checker.model.PartitionModel;
 import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,9 +2,8 @@ package io.fencegate.verification.combined.client;
 
 import io.fencegate.harness.Replies;
 import io.fencegate.harness.RespConnection;
-import io.fencegate.verification.combined.model.Count;
-import io.fencegate.verification.combined.model.LogModel;
-import io.fencegate.verification.combined.model.StoredRecord;
+import io.fencegate.verification.checker.model.LogModel;
+import io.fencegate.verification.checker.model.StoredRecord;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Coverage;
 import java.io.IOException;

@@ -1,16 +1,12 @@
 package io.fencegate.verification.combined.client;
 
-import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.connection.HeldLockSet;
 import io.fencegate.client.connection.Permit;
-import io.fencegate.client.error.LockLostException;
-import io.fencegate.client.error.RefusedException;
-import io.fencegate.verification.combined.model.Count;
-import io.fencegate.verification.combined.model.PartitionModel;
-import io.fencegate.verification.combined.model.StoredRecord;
-import io.fencegate.verification.combined.model.Write;
+import io.fencegate.verification.checker.model.PartitionModel;
+import io.fencegate.verification.checker.model.StoredRecord;
+import io.fencegate.verification.checker.model.Write;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Coverage;
 import java.nio.charset.StandardCharsets;
@@ -112,15 +108,8 @@ final class RecipeLoad {
         final HeldLock held = permit.lock();
         final byte[] payload = ("permit-" + payloads.incrementAndGet()).getBytes(StandardCharsets.US_ASCII);
         final Write write = model.slots().get(permit.slot()).add(held.token(), StoredRecord.contentOf(payload));
-        try {
-            final Receipt receipt = held.write(payload);
-            write.onOffset(receipt.offset());
-            write.onAcknowledged(receipt.position());
-            counts.add(Count.PERMITS);
-        } catch (final RefusedException | LockLostException notWritten) {
-            write.onAbsent();
-            throw notWritten;
-        }
+        write.send(() -> held.write(payload));
+        counts.add(Count.PERMITS);
     }
 
     private void holdSet(final FencegateConnection connection, final List<String> names) throws InterruptedException {

@@ -6,7 +6,7 @@ import io.fencegate.client.connection.ReplicatedLog;
 import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.verification.combined.model.LogModel;
+import io.fencegate.verification.checker.model.LogModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -10,9 +10,9 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.verification.combined.model.ResourceModel;
-import io.fencegate.verification.combined.model.StoredRecord;
-import io.fencegate.verification.combined.model.Write;
+import io.fencegate.verification.checker.model.ResourceModel;
+import io.fencegate.verification.checker.model.StoredRecord;
+import io.fencegate.verification.checker.model.Write;
 import io.fencegate.verification.harness.Checks;
 import java.util.Optional;
 import java.util.Random;
@@ -143,21 +143,16 @@ public final class TimedOutWrites implements AutoCloseable {
         final Write write = resource.add(held.token(), StoredRecord.contentOf(payload));
         final Receipt receipt;
         try {
-            receipt = held.write(payload);
+            receipt = write.send(() -> held.write(payload));
         } catch (final IllegalStateException earlierRefusal) {
             write.onAbsent();
             lastTimedOut.onAbsent();
             throw earlierRefusal;
-        } catch (final RefusedException | LockLostException notWritten) {
-            write.onAbsent();
-            throw notWritten;
         }
         if (receipt.offset() != offsetNext++) {
             throw Checks.violation("a write has overtaken one that timed out, without an exception: resource="
                     + resource.name() + " offset=" + receipt.offset() + " instead of " + (offsetNext - 1));
         }
-        write.onOffset(receipt.offset());
-        write.onAcknowledged(receipt.position());
     }
 
     private byte[] nextPayload() {

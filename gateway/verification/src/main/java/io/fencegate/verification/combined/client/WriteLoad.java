@@ -10,11 +10,10 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.verification.combined.model.Count;
-import io.fencegate.verification.combined.model.PartitionModel;
-import io.fencegate.verification.combined.model.ResourceModel;
-import io.fencegate.verification.combined.model.StoredRecord;
-import io.fencegate.verification.combined.model.Write;
+import io.fencegate.verification.checker.model.PartitionModel;
+import io.fencegate.verification.checker.model.ResourceModel;
+import io.fencegate.verification.checker.model.StoredRecord;
+import io.fencegate.verification.checker.model.Write;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Coverage;
 import java.nio.charset.StandardCharsets;
@@ -216,12 +215,7 @@ public final class WriteLoad implements AutoCloseable {
     }
 
     private void send(final Write write, final Supplier<Receipt> call) {
-        try {
-            onAcknowledged(write, call.get());
-        } catch (final RefusedException | LockLostException notWritten) {
-            write.onAbsent();
-            throw notWritten;
-        }
+        onAcknowledged(write, write.send(call));
     }
 
     private void pipeline(final HeldLock held, final ResourceModel resource, final int count) {
@@ -278,8 +272,7 @@ public final class WriteLoad implements AutoCloseable {
         if (isRestoreUnreported) {
             throw new IllegalStateException("a write was acknowledged before the restore was reported");
         }
-        write.onOffset(receipt.offset());
-        write.onAcknowledged(receipt.position());
+        write.onReceipt(receipt);
         counts.add(Count.ACKNOWLEDGED);
     }
 

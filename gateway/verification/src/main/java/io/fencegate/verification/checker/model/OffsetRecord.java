@@ -1,4 +1,4 @@
-package io.fencegate.verification.combined.model;
+package io.fencegate.verification.checker.model;
 
 /**
  * A record as a read by offset reports it.

@@ -1,4 +1,4 @@
-package io.fencegate.verification.combined.model;
+package io.fencegate.verification.checker.model;
 
 import java.util.zip.CRC32C;
 

@@ -1,6 +1,6 @@
-package io.fencegate.verification.combined.model;
+package io.fencegate.verification.checker.model;
 
-import static io.fencegate.verification.combined.model.LogModel.LIVE;
+import static io.fencegate.verification.checker.model.LogModel.LIVE;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

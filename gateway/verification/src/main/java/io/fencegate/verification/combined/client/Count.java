@@ -1,4 +1,4 @@
-package io.fencegate.verification.combined.model;
+package io.fencegate.verification.combined.client;
 
 import java.util.Locale;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package io.fencegate.verification.combined.model;
+package io.fencegate.verification.checker.model;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;

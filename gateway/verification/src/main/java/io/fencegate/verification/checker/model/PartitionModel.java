@@ -1,4 +1,4 @@
-package io.fencegate.verification.combined.model;
+package io.fencegate.verification.checker.model;
 
 import io.fencegate.core.grant.Partition;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.fencegate.verification.combined.model;
+package io.fencegate.verification.checker.model;
 
 /** What a model says of a reader that has got a resource's records up to a last one. Thread-safe. */
 public interface History {

@@ -1,7 +1,7 @@
-package io.fencegate.verification.combined.model;
+package io.fencegate.verification.checker.model;
 
 import io.fencegate.app.cli.CommandException;
-import io.fencegate.verification.harness.Checks;
+import io.fencegate.app.cli.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -182,6 +182,6 @@ public final class ResourceModel implements History {
     }
 
     private CommandException violation(final String source, final String problem) {
-        return Checks.violation(source + " " + problem + ": resource=" + name);
+        return new CommandException(ExitCode.VIOLATION, source + " " + problem + ": resource=" + name);
     }
 }

@@ -1,4 +1,9 @@
-package io.fencegate.verification.combined.model;
+package io.fencegate.verification.checker.model;
+
+import io.fencegate.client.Receipt;
+import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.error.RefusedException;
+import java.util.function.Supplier;
 
 /** A write or deletion that a client has sent, and what is known of its outcome. Thread-safe. */
 public final class Write {
@@ -17,6 +22,23 @@ public final class Write {
     Write(final long token, final long content) {
         this.token = token;
         this.content = content;
+    }
+
+    /** Makes the call that sends it, and records the outcome. It throws what the call throws. */
+    public Receipt send(final Supplier<Receipt> call) {
+        try {
+            return onReceipt(call.get());
+        } catch (final RefusedException | LockLostException notWritten) {
+            onAbsent();
+            throw notWritten;
+        }
+    }
+
+    /** From now on, it must be stored at the receipt's position and offset. Returns the receipt. */
+    public Receipt onReceipt(final Receipt receipt) {
+        onOffset(receipt.offset());
+        onAcknowledged(receipt.position());
+        return receipt;
     }
 
     /** From now on, it must be stored at this position. */
