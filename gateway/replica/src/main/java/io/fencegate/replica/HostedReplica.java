@@ -23,12 +23,15 @@ import io.fencegate.replica.service.ReplicaService;
 import io.fencegate.replica.transfer.JournalSeeding;
 import io.fencegate.replica.transfer.Peers;
 import io.fencegate.transport.idle.WakeSignal;
+import io.fencegate.transport.idle.WorkCountIdleStrategy;
 import io.fencegate.transport.link.Sealing;
 import io.fencegate.transport.wakeup.Doorbell;
 import io.fencegate.transport.wakeup.DoorbellAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import org.agrona.CloseHelper;
+import org.agrona.collections.MutableReference;
 import org.agrona.concurrent.IdleStrategy;
 
 /** One run of a member, from its launch until it is closed: the cluster node, and the service that it hosts. */
@@ -162,7 +165,7 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
         if (config.eventLoop() == EventLoopSetup.NONE) {
             return;
         }
-        final IdleStrategy idle = new ServiceIdleStrategy(context.idleStrategy(), service::isOpen, config.eventLoop());
+        final IdleStrategy idle = switchingOnOpen(context.idleStrategy());
         context.idleStrategySupplier(() -> idle);
     }
 
@@ -211,5 +214,18 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
                 config.node().memberId(),
                 addresses,
                 config.node().topology().sealing());
+    }
+
+    /** The service thread waits as the node's other threads do until the journal is open, and then as its setup decides. */
+    private IdleStrategy switchingOnOpen(final IdleStrategy initial) {
+        final MutableReference<IdleStrategy> chosen = new MutableReference<>();
+        return new WorkCountIdleStrategy(workCount -> {
+            if (chosen.get() == null && service.isOpen()) {
+                // Disarms the doorbell, so that nobody wakes a thread that polls.
+                initial.reset();
+                chosen.set(config.eventLoop().onOpen(initial));
+            }
+            Objects.requireNonNullElse(chosen.get(), initial).idle(workCount);
+        });
     }
 }

@@ -9,6 +9,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.sequencer.TestClient.Response;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestNetwork;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ class FalseCommitTest {
         // The node reports the length of its old log, and does not hear that it has to truncate it.
         network.drop(cluster.aeronDirectory(oldLeader), CONSENSUS_STREAM);
         cluster.start(oldLeader);
-        await("Aeron's false commit", () -> cluster.member(leader).counters().leases() == 1);
+        await("Aeron's false commit", () -> cluster.member(leader).counters().get(SequencerCounter.LEASES) == 1);
         // A response would have been sent long before the leader's next sample of its log.
         final long applied = cluster.member(leader).counters().positionApplied();
         await("the next sample", () -> cluster.member(leader).log().committed() >= applied);
@@ -118,7 +119,7 @@ class FalseCommitTest {
         client.send(client.commands.acquire(BOB, 2, TTL_MS, 0, "undecided"));
         await(
                 "the undecided acquire",
-                () -> hasDiverged(healthy) || cluster.member(healthy).counters().leases() == 2);
+                () -> hasDiverged(healthy) || cluster.member(healthy).counters().get(SequencerCounter.LEASES) == 2);
         assertFalse(hasDiverged(healthy), "the healthy follower stopped");
 
         cluster.start(oldLeader);
@@ -159,7 +160,7 @@ class FalseCommitTest {
         final int acquire = client.commands.acquire(BOB, 2, TTL_MS, 0, "undecided");
         Await.until("the undecided acquire", () -> {
             assertNull(client.tryInsist(acquire, 2), "only one of two nodes has the leader's state");
-            return cluster.member(healthy).counters().leases() == 2;
+            return cluster.member(healthy).counters().get(SequencerCounter.LEASES) == 2;
         });
 
         cluster.start(oldLeader);

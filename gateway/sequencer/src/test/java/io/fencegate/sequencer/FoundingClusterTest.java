@@ -15,6 +15,7 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.bootstrap.LeaseSettings;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ class FoundingClusterTest {
                 List.of(config.with(new LeaseSettings(OTHERS, SealKey.Source.of()))), this::onStopped)) {
             Await.until(() -> !stops.isEmpty());
             assertEquals(Reason.CONFIGURATION, stops.remove().reason);
-            assertEquals(0, cluster.nodes().get(0).counters().leases());
+            assertEquals(0, cluster.nodes().get(0).counters().get(SequencerCounter.LEASES));
         }
         try (SequencerCluster cluster = SequencerCluster.launch(List.of(config), this::onStopped);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
@@ -88,7 +89,7 @@ class FoundingClusterTest {
                     token,
                     client.call(client.commands.acquire(ANN, 1, 60_000, 0, "orders"), 1)
                             .token());
-            assertEquals(0, cluster.nodes().get(0).counters().foundingsIgnored());
+            assertEquals(0, cluster.nodes().get(0).counters().get(SequencerCounter.BOOTSTRAPS_IGNORED));
         }
         assertTrue(stops.isEmpty(), stops::toString);
     }
@@ -107,7 +108,7 @@ class FoundingClusterTest {
             }
             for (final SequencerNode node : nodes) {
                 // Without a client, only the ticks bring it below the delay.
-                final LongSupplier remainingMs = () -> node.counters().grantsWithheldMs();
+                final LongSupplier remainingMs = () -> node.counters().get(SequencerCounter.GRANTS_WITHHELD);
                 Await.slowlyUntil(
                         () -> remainingMs.getAsLong() > 0 && remainingMs.getAsLong() < 600_000,
                         () -> "node=" + node.memberId() + " remainingMs=" + remainingMs.getAsLong() + " stops="
@@ -131,7 +132,8 @@ class FoundingClusterTest {
                 assertTrue(cluster.awaitLeader(LEADER_TIMEOUT_MS));
                 final SequencerCounters counters = cluster.nodes().get(0).counters();
                 client.call(client.commands.acquire(ANN, delayMs, 60_000, 60_000, "orders" + delayMs), delayMs);
-                Await.until(() -> counters.waiters() == 0 && counters.leases() == (delayMs == 500 ? 1 : 2));
+                Await.until(() -> counters.get(SequencerCounter.WAITERS) == 0
+                        && counters.get(SequencerCounter.LEASES) == (delayMs == 500 ? 1 : 2));
             }
         }
         assertTrue(stops.isEmpty(), stops::toString);
@@ -145,7 +147,7 @@ class FoundingClusterTest {
                 SequencerNode plain = SequencerNode.launch(configs.get(1), this::onStopped);
                 SequencerNode held = SequencerNode.launch(configs.get(2).withFeatureLevelMax(level), this::onStopped)) {
             for (final SequencerNode node : List.of(delayed, plain, held)) {
-                Await.slowlyUntil(() -> node.counters().grantsWithheldMs() > 0, stops::toString);
+                Await.slowlyUntil(() -> node.counters().get(SequencerCounter.GRANTS_WITHHELD) > 0, stops::toString);
                 assertEquals(level, node.counters().featureLevel());
             }
             assertTrue(stops.isEmpty(), stops::toString);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.sequencer.TestClient.Response;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.testsupport.Await;
 import java.io.File;
 import java.nio.file.Files;
@@ -57,7 +58,7 @@ class LogBudgetClusterTest {
         cluster.start(DOWN);
         cluster.awaitNotice("moved its Raft directory");
         cluster.awaitReady();
-        Await.until(() -> cluster.member(DOWN).counters().leases() == 2);
+        Await.until(() -> cluster.member(DOWN).counters().get(SequencerCounter.LEASES) == 2);
 
         cluster.stop(0);
         assertEquals(during.token(), acquire(2, "during").token());
@@ -78,7 +79,7 @@ class LogBudgetClusterTest {
             cluster.awaitNotice("moved its Raft directory");
             final SequencerNode node = all.nodes().get(DOWN);
             Await.until(
-                    () -> node.readiness() == NodeState.READY && node.counters().leases() == 1);
+                    () -> node.readiness() == NodeState.READY && node.counters().get(SequencerCounter.LEASES) == 1);
         }
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.core.grant.Token;
 import io.fencegate.sequencer.TestClient.Response;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestNetwork;
 import java.nio.file.Path;
@@ -105,7 +106,7 @@ class LostLeaderTest {
             final int length = prisoner.commands.acquire(DAN, askedOld, TTL_MS, 0, "wanted");
             assertTrue(prisoner.insist(length, askedOld).token() > after.token());
             cluster.awaitAllApplied();
-            assertEquals(0, cluster.member(old).counters().egressFailures());
+            assertEquals(0, cluster.member(old).counters().get(SequencerCounter.EGRESS_FAILURES));
         }
     }
 

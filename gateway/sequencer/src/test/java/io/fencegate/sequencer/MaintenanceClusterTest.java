@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
 import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.maintenance.MaintenanceCounters;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.sequencer.TestClient.Response;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.sequencer.counters.SequencerCounters;
-import io.fencegate.sequencer.counters.SequencerCountersDescriptor;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -211,7 +212,7 @@ class MaintenanceClusterTest {
             final CountersReader counters = reader.countersReader();
             final AtomicLong heard = new AtomicLong(-1);
             counters.forEach((counterId, typeId, key, label) -> {
-                if (typeId == SequencerCountersDescriptor.FOREIGN_STATUSES_TYPE_ID) {
+                if (typeId == MaintenanceCounters.FOREIGN_STATUSES_TYPE_ID) {
                     heard.set(counters.getCounterValue(counterId));
                 }
             });
@@ -223,10 +224,10 @@ class MaintenanceClusterTest {
         cluster.awaitAllApplied();
         final SequencerCounters expected = cluster.member(one).counters();
         final SequencerCounters actual = cluster.member(other).counters();
-        Await.until(() -> expected.leases() == actual.leases()
-                && expected.leaseEvents() == actual.leaseEvents()
-                && expected.clients() == actual.clients());
-        assertTrue(actual.leases() > 0);
+        Await.until(() -> expected.get(SequencerCounter.LEASES) == actual.get(SequencerCounter.LEASES)
+                && expected.get(SequencerCounter.LEASE_EVENTS) == actual.get(SequencerCounter.LEASE_EVENTS)
+                && expected.get(SequencerCounter.CLIENTS) == actual.get(SequencerCounter.CLIENTS));
+        assertTrue(actual.get(SequencerCounter.LEASES) > 0);
     }
 
     /** The node of another's, or of an old, directory stops, and says why; the others go on. */

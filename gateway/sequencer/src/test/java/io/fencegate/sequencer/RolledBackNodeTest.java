@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.cluster.maintenance.NodeState;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +69,7 @@ class RolledBackNodeTest {
         cluster.awaitNotice("member 0" + ROLLED_BACK + "moved its Raft directory");
         cluster.awaitReady();
 
-        Await.until(() -> cluster.member(0).counters().leases() == 2);
+        Await.until(() -> cluster.member(0).counters().get(SequencerCounter.LEASES) == 2);
         assertEquals(token, acquire(2, "after"));
     }
 
@@ -109,7 +110,7 @@ class RolledBackNodeTest {
         cluster.startAll();
         cluster.awaitReady();
 
-        Await.until(() -> cluster.member(0).counters().leases() == 1);
+        Await.until(() -> cluster.member(0).counters().get(SequencerCounter.LEASES) == 1);
         assertFalse(cluster.hasNotice(ROLLED_BACK));
     }
 

@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
+import io.fencegate.cluster.maintenance.MaintenanceCounters;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.TestClient.Response;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.sequencer.counters.SequencerCounters;
-import io.fencegate.sequencer.counters.SequencerCountersDescriptor;
 import io.fencegate.testsupport.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -215,13 +216,13 @@ class SingleNodeTest {
         final SequencerCounters counters = cluster.member(0).counters();
         try (TestClient watcher = new TestClient(directory.resolve("watcher"), cluster.ingressEndpoints())) {
             watcher.call(watcher.commands.watch(BOB, 1, "flood/"), 1);
-            final long before = counters.watchesDropped();
+            final long before = counters.get(SequencerCounter.WATCHES_DROPPED);
             Await.until(() -> {
                 final long id = ++request;
                 client.send(client.commands.acquire(ANN, id, 1_000, 0, "flood/" + id));
                 client.hear();
                 watcher.keepAlive();
-                return counters.watchesDropped() > before;
+                return counters.get(SequencerCounter.WATCHES_DROPPED) > before;
             });
             assertEquals("Granted", acquire(ANN, "after-the-flood", TTL_MS, 0).kind());
 
@@ -246,10 +247,10 @@ class SingleNodeTest {
             Await.until(() -> {
                 final CountersReader counters = reader.countersReader();
                 counters.forEach((counterId, typeId, key, label) -> {
-                    if (SequencerCountersDescriptor.isType(typeId)) {
-                        assertEquals(0, SequencerCountersDescriptor.memberId(key));
+                    if (label.startsWith("sequencer ")) {
+                        assertEquals(0, key.getInt(MaintenanceCounters.MEMBER_ID_OFFSET));
                         shown.put(
-                                typeId + "/" + SequencerCountersDescriptor.code(key),
+                                typeId + "/" + key.getInt(SequencerCounter.CODE_OFFSET),
                                 counters.getCounterValue(counterId));
                     }
                 });

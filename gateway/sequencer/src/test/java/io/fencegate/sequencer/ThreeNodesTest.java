@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.core.grant.LeaseEventKind;
 import io.fencegate.core.grant.Token;
 import io.fencegate.sequencer.TestClient.Response;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class ThreeNodesTest {
 
             cluster.start(dead);
             cluster.awaitAllApplied();
-            assertEquals(0, cluster.member(dead).counters().egressFailures());
+            assertEquals(0, cluster.member(dead).counters().get(SequencerCounter.EGRESS_FAILURES));
         }
     }
 

@@ -2,6 +2,7 @@ package io.fencegate.sequencer.bootstrap;
 
 import io.aeron.cluster.service.Cluster;
 import io.fencegate.cluster.IncompatibleNodeException;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import java.util.stream.IntStream;
 
@@ -84,7 +85,7 @@ public final class BootstrapTracker {
      */
     public long onFired(final Cluster cluster, final long firedId) {
         if (isBootstrapped) {
-            counters.onFoundingIgnored();
+            counters.increment(SequencerCounter.BOOTSTRAPS_IGNORED);
             return 0;
         }
         final long value = BootstrapTimer.value(firedId - digest);

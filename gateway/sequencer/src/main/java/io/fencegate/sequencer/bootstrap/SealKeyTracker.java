@@ -5,6 +5,7 @@ import io.fencegate.cluster.IncompatibleNodeException;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -64,7 +65,7 @@ public final class SealKeyTracker {
      */
     public void onFired(final Cluster cluster, final long timerId) {
         if (!live.fingerprints().isEmpty()) {
-            counters.onFoundingIgnored();
+            counters.increment(SequencerCounter.BOOTSTRAPS_IGNORED);
             return;
         }
         final long bits = BootstrapTimer.value(timerId);

@@ -3,6 +3,7 @@ package io.fencegate.sequencer.counters;
 import io.aeron.Aeron;
 import io.aeron.Counter;
 import io.aeron.cluster.service.Cluster;
+import io.fencegate.cluster.maintenance.MaintenanceCounters;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.metrics.TimeHistogram;
@@ -31,27 +32,13 @@ public final class CounterMirror {
     public CounterMirror(final int memberId, final int sessionsMax, final SequencerCounters counters) {
         this.memberId = memberId;
         times = counters.times();
-        add(SequencerCountersDescriptor.POSITION_APPLIED_TYPE_ID, "position applied", counters::positionApplied);
-        add(SequencerCountersDescriptor.LEASES_TYPE_ID, "leases", counters::leases);
-        add(SequencerCountersDescriptor.WAITERS_TYPE_ID, "waiters", counters::waiters);
-        add(SequencerCountersDescriptor.CLIENTS_TYPE_ID, "clients", counters::clients);
-        add(SequencerCountersDescriptor.WATCHES_TYPE_ID, "watches", counters::watches);
-        add(SequencerCountersDescriptor.WAITERS_PER_RESOURCE_TYPE_ID, "longest queue", counters::waitersPerResource);
-        add(SequencerCountersDescriptor.WATCHES_PER_SESSION_TYPE_ID, "most watches", counters::watchesPerSession);
-        add(SequencerCountersDescriptor.ACCESS_RULES_TYPE_ID, "access rules", counters::accessRules);
-        add(SequencerCountersDescriptor.JOURNALS_TYPE_ID, "journals", counters::journals);
-        add(SequencerCountersDescriptor.LEASE_EVENTS_TYPE_ID, "lease events", counters::leaseEvents);
-        add(SequencerCountersDescriptor.EGRESS_FAILURES_TYPE_ID, "egress failures", counters::egressFailures);
-        add(SequencerCountersDescriptor.WATCHES_DROPPED_TYPE_ID, "watches dropped", counters::watchesDropped);
-        add(SequencerCountersDescriptor.BOOTSTRAPPED_TYPE_ID, "founded", () -> counters.isFounded() ? 1 : 0);
-        add(SequencerCountersDescriptor.BOOTSTRAPS_IGNORED_TYPE_ID, "foundings ignored", counters::foundingsIgnored);
-        add(SequencerCountersDescriptor.SESSIONS_TYPE_ID, "sessions", counters::sessions);
-        add(SequencerCountersDescriptor.SESSIONS_REFUSED_TYPE_ID, "sessions refused", counters::sessionsRefused);
-        add(SequencerCountersDescriptor.LOGINS_REFUSED_TYPE_ID, "logins refused", counters::loginsRefused);
+        for (final SequencerCounter counter : SequencerCounter.values()) {
+            add(counter.typeId(), counter.field(), () -> counters.get(counter));
+        }
         for (final LeaseVerdict verdict : LeaseVerdict.values()) {
             if (verdict.isRefusal()) {
                 final String label = "refusals: verdict=" + verdict;
-                final int typeId = SequencerCountersDescriptor.REFUSALS_TYPE_ID;
+                final int typeId = SequencerCounter.REFUSALS_TYPE_ID;
                 mirroredCounters.add(
                         new MirroredCounter(typeId, verdict.code(), label, () -> counters.refusals(verdict)));
             }
@@ -59,11 +46,8 @@ public final class CounterMirror {
         for (final LeaseLimit limit : LeaseLimit.values()) {
             addLimit(limit.code(), limit.label(), () -> counters.limit(limit));
         }
-        addLimit(SequencerCountersDescriptor.SESSIONS_LIMIT_CODE, "sessions", () -> sessionsMax);
-        add(SequencerCountersDescriptor.KEYS_REVISION_TYPE_ID, "keys revision", counters::keysRevision);
-        add(SequencerCountersDescriptor.FEATURE_LEVEL_TYPE_ID, "feature level", counters::featureLevel);
-        add(SequencerCountersDescriptor.GRANTS_WITHHELD_TYPE_ID, "grants withheld ms", counters::grantsWithheldMs);
-        final int typeId = SequencerCountersDescriptor.KEY_FINGERPRINT_TYPE_ID;
+        addLimit(SequencerCounter.SESSIONS_LIMIT_CODE, "sessions", () -> sessionsMax);
+        final int typeId = SequencerCounter.KEY_FINGERPRINT_TYPE_ID;
         mirroredCounters.add(
                 new MirroredCounter(typeId, 0, "key fingerprint: newest", () -> counters.keyFingerprint(0)));
         mirroredCounters.add(
@@ -99,8 +83,7 @@ public final class CounterMirror {
     }
 
     private void addLimit(final int code, final String name, final LongSupplier value) {
-        mirroredCounters.add(
-                new MirroredCounter(SequencerCountersDescriptor.LIMIT_TYPE_ID, code, "limit: name=" + name, value));
+        mirroredCounters.add(new MirroredCounter(SequencerCounter.LIMIT_TYPE_ID, code, "limit: name=" + name, value));
     }
 
     private void addHistogram(final TimeHistogram histogram) {
@@ -137,9 +120,9 @@ public final class CounterMirror {
         }
 
         void request() {
-            final UnsafeBuffer key = new UnsafeBuffer(new byte[SequencerCountersDescriptor.KEY_LENGTH]);
-            key.putInt(SequencerCountersDescriptor.MEMBER_ID_OFFSET, memberId);
-            key.putInt(SequencerCountersDescriptor.CODE_OFFSET, code);
+            final UnsafeBuffer key = new UnsafeBuffer(new byte[MaintenanceCounters.KEY_LENGTH]);
+            key.putInt(MaintenanceCounters.MEMBER_ID_OFFSET, memberId);
+            key.putInt(SequencerCounter.CODE_OFFSET, code);
             final UnsafeBuffer text = new UnsafeBuffer(new byte[Byte.MAX_VALUE]);
             final int length = text.putStringWithoutLengthAscii(0, "sequencer " + label + " member=" + memberId);
             registrationId = aeron.asyncAddCounter(typeId, key, 0, key.capacity(), text, 0, length);

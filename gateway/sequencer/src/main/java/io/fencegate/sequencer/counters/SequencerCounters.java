@@ -16,58 +16,50 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A node's event counts since it started, and the occupancy of its lease table. Replayed log entries are counted again.
- * Other processes read these values from the media driver's counters; see {@link SequencerCountersDescriptor}.
+ * Other processes read these values from the media driver's counters; see {@link SequencerCounter}.
  *
  * <p>The service thread writes them, except where a method names another thread. Any thread may read them.
  */
 public final class SequencerCounters implements LoginCounters {
     private static final int VERDICT_CODE_MAX = 63;
 
+    private final AtomicLongArray values = new AtomicLongArray(SequencerCounter.values().length);
     private final AtomicLongArray refusals = new AtomicLongArray(VERDICT_CODE_MAX + 1);
-    private final AtomicLong egressFailures = new AtomicLong();
-    private final AtomicLong watchesDropped = new AtomicLong();
     private final LeaseTimes times = new LeaseTimes();
     private final ServiceProgress progress = new ServiceProgress();
-    private final AtomicInteger featureLevel = new AtomicInteger(1);
     private final AtomicInteger featureLevelOfAll = new AtomicInteger(1);
     private final AtomicInteger featureLevelOfHeard = new AtomicInteger(1);
     private final AtomicLong grantDelayWantedMs = new AtomicLong();
-    private final AtomicLong grantsWithheldMs = new AtomicLong();
     private final AtomicBoolean isRestoring = new AtomicBoolean();
     private final RuleReporter rules = new RuleReporter();
     private final AtomicReference<OperatorState> operatorState = new AtomicReference<>();
-    private final AtomicLong leaseEvents = new AtomicLong();
-    private final AtomicLong bootstrapped = new AtomicLong();
-    private final AtomicLong bootstrapsIgnored = new AtomicLong();
-    private final AtomicLong keysRevision = new AtomicLong();
     private final AtomicLongArray keys = new AtomicLongArray(2);
     private final AtomicReference<LeaseLimits> limits = new AtomicReference<>();
-    private final AtomicLong leases = new AtomicLong();
-    private final AtomicLong waiters = new AtomicLong();
-    private final AtomicLong clients = new AtomicLong();
-    private final AtomicLong watches = new AtomicLong();
-    private final AtomicLong waitersPerResource = new AtomicLong();
-    private final AtomicLong watchesPerSession = new AtomicLong();
-    private final AtomicLong accessRules = new AtomicLong();
-    private final AtomicLong journals = new AtomicLong();
-    private final AtomicLong sessions = new AtomicLong();
     private final AtomicLong sessionsOpened = new AtomicLong();
-    private final AtomicLong sessionsRefused = new AtomicLong();
-    private final AtomicLong loginsRefused = new AtomicLong();
+
+    /** Starts at the first feature level. */
+    public SequencerCounters() {
+        onFeatureLevel(1);
+    }
+
+    /** Returns a counter's value. */
+    public long get(final SequencerCounter counter) {
+        return counter == SequencerCounter.POSITION_APPLIED ? positionApplied() : values.get(counter.ordinal());
+    }
+
+    /** Sets a counter's value. */
+    public void set(final SequencerCounter counter, final long value) {
+        values.setRelease(counter.ordinal(), value);
+    }
+
+    /** Counts an event. Any thread may call it. */
+    public void increment(final SequencerCounter counter) {
+        values.incrementAndGet(counter.ordinal());
+    }
 
     /** Returns the number of commands refused, and waits ended without a grant, with this verdict. */
     public long refusals(final LeaseVerdict verdict) {
         return refusals.get(verdict.code());
-    }
-
-    /** Returns the number of responses that could not be sent. A client recovers one by repeating its command. */
-    public long egressFailures() {
-        return egressFailures.get();
-    }
-
-    /** Returns how often a watcher fell behind and had to watch again. */
-    public long watchesDropped() {
-        return watchesDropped.get();
     }
 
     /** Returns the log position, in bytes, up to which this node has applied entries. */
@@ -85,24 +77,9 @@ public final class SequencerCounters implements LoginCounters {
         return times;
     }
 
-    /** Returns the number of lease events in the log: grants, renewals, releases, expiries and revocations. */
-    public long leaseEvents() {
-        return leaseEvents.get();
-    }
-
     /** Returns whether the cluster is bootstrapped at this node's log position. Commands are refused until then. */
     public boolean isFounded() {
-        return bootstrapped.get() != 0;
-    }
-
-    /** Returns the number of bootstrap entries that were ignored because an earlier one was in the log. */
-    public long foundingsIgnored() {
-        return bootstrapsIgnored.get();
-    }
-
-    /** Returns the number of changes to the live keys; 0 if there has never been a key. */
-    public long keysRevision() {
-        return keysRevision.get();
+        return get(SequencerCounter.BOOTSTRAPPED) != 0;
     }
 
     /**
@@ -120,55 +97,10 @@ public final class SequencerCounters implements LoginCounters {
         return current == null ? 0 : current.valueOf(limit);
     }
 
-    /** Returns the number of live leases. */
-    public long leases() {
-        return leases.get();
-    }
-
-    /** Returns the number of waiters in all queues. */
-    public long waiters() {
-        return waiters.get();
-    }
-
-    /** Returns the number of clients that the lease table tracks. */
-    public long clients() {
-        return clients.get();
-    }
-
-    /** Returns the number of active watches. */
-    public long watches() {
-        return watches.get();
-    }
-
-    /** Returns the length of the longest queue. */
-    public long waitersPerResource() {
-        return waitersPerResource.get();
-    }
-
-    /** Returns the number of watches in the session that has the most. */
-    public long watchesPerSession() {
-        return watchesPerSession.get();
-    }
-
-    /** Returns the number of access rules. */
-    public long accessRules() {
-        return accessRules.get();
-    }
-
-    /** Returns the number of journals in the registry. */
-    public long journals() {
-        return journals.get();
-    }
-
-    /** Records the number of journals in the registry. */
-    public void onJournals(final int count) {
-        journals.lazySet(count);
-    }
-
     /** Returns the number of open sessions at the applied log position. */
     @Override
     public long sessions() {
-        return sessions.get();
+        return get(SequencerCounter.SESSIONS);
     }
 
     /** Returns the number of sessions opened since this node started, including those that have closed. */
@@ -177,40 +109,30 @@ public final class SequencerCounters implements LoginCounters {
         return sessionsOpened.get();
     }
 
-    /** Returns the number of clients that this node refused because of the session limit. */
-    public long sessionsRefused() {
-        return sessionsRefused.get();
-    }
-
-    /** Returns the number of clients that this node refused because they did not log in or had the wrong secret. */
-    public long loginsRefused() {
-        return loginsRefused.get();
-    }
-
     /** Sets the number of open sessions after a snapshot was loaded. */
     public void onSessionsRestored(final int open) {
-        sessions.set(open);
+        set(SequencerCounter.SESSIONS, open);
     }
 
     public void onSessionOpened() {
-        sessions.incrementAndGet(); // First, so a reader that sees the other count also sees this one.
+        increment(SequencerCounter.SESSIONS); // First, so a reader that sees the other count also sees this one.
         sessionsOpened.incrementAndGet();
     }
 
     public void onSessionClosed() {
-        sessions.decrementAndGet();
+        values.decrementAndGet(SequencerCounter.SESSIONS.ordinal());
     }
 
     /** Counts a client refused because of the session limit. Called by the consensus thread. */
     @Override
     public void onSessionRefused() {
-        sessionsRefused.incrementAndGet();
+        increment(SequencerCounter.SESSIONS_REFUSED);
     }
 
     /** Counts a failed login. Called by the consensus thread. */
     @Override
     public void onLoginRefused() {
-        loginsRefused.incrementAndGet();
+        increment(SequencerCounter.LOGINS_REFUSED);
     }
 
     /** Counts a refused command, or a wait that ended without a grant. */
@@ -221,23 +143,13 @@ public final class SequencerCounters implements LoginCounters {
     /** Counts an egress failure if the session did not accept a response. */
     public void onSent(final boolean isSent) {
         if (!isSent) {
-            egressFailures.lazySet(egressFailures.get() + 1);
+            increment(SequencerCounter.EGRESS_FAILURES);
         }
-    }
-
-    /** Counts a watch whose session did not accept an event. */
-    public void onWatchDropped() {
-        watchesDropped.lazySet(watchesDropped.get() + 1);
     }
 
     /** Records that the cluster is bootstrapped. */
     public void onFounded() {
-        bootstrapped.lazySet(1);
-    }
-
-    /** Counts a redundant bootstrap entry. */
-    public void onFoundingIgnored() {
-        bootstrapsIgnored.lazySet(bootstrapsIgnored.get() + 1);
+        set(SequencerCounter.BOOTSTRAPPED, 1);
     }
 
     /** Records the live keys: at most two fingerprints, newest first. */
@@ -245,7 +157,7 @@ public final class SequencerCounters implements LoginCounters {
         for (int i = 0; i < keys.length(); i++) {
             keys.lazySet(i, i < fingerprints.size() ? fingerprints.get(i) : 0);
         }
-        keysRevision.lazySet(revision);
+        set(SequencerCounter.KEYS_REVISION, revision);
     }
 
     /** Records the limits in effect. */
@@ -258,35 +170,14 @@ public final class SequencerCounters implements LoginCounters {
         progress.onApplied(position);
     }
 
-    /** Records the lease table's occupancy and its total number of lease events. */
-    public void onTable(
-            final int leasesNow,
-            final int waitersNow,
-            final int clientsNow,
-            final int watchesNow,
-            final long leaseEventsNow) {
-        leases.lazySet(leasesNow);
-        waiters.lazySet(waitersNow);
-        clients.lazySet(clientsNow);
-        watches.lazySet(watchesNow);
-        leaseEvents.lazySet(leaseEventsNow);
-    }
-
-    /** Records the use of the limits that {@link #onTable} leaves out. */
-    public void onUsage(final int longestQueue, final int mostWatches, final int rules) {
-        waitersPerResource.lazySet(longestQueue);
-        watchesPerSession.lazySet(mostWatches);
-        accessRules.lazySet(rules);
-    }
-
     /** Returns the cluster's feature level at this node's log position, at least 1. */
     public int featureLevel() {
-        return featureLevel.get();
+        return (int) get(SequencerCounter.FEATURE_LEVEL);
     }
 
     /** Records the feature level in effect. */
     public void onFeatureLevel(final int level) {
-        featureLevel.set(level);
+        set(SequencerCounter.FEATURE_LEVEL, level);
     }
 
     /** Returns the highest feature level that every member supports, or 1 while a member is silent. */
@@ -317,16 +208,6 @@ public final class SequencerCounters implements LoginCounters {
     /** Records the longest grant delay that any member was given. Called at start-up, and by the maintenance thread. */
     public void onGrantDelayWanted(final long delayMs) {
         grantDelayWantedMs.set(delayMs);
-    }
-
-    /** Returns for how many more milliseconds of log time grants are withheld, or 0. */
-    public long grantsWithheldMs() {
-        return grantsWithheldMs.get();
-    }
-
-    /** Records for how much longer grants are withheld. */
-    public void onGrantsWithheld(final long remainingMs) {
-        grantsWithheldMs.lazySet(remainingMs);
     }
 
     /** Returns whether the cluster grants nothing, because its restore is unfinished. */

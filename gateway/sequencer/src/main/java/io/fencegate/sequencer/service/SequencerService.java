@@ -25,6 +25,7 @@ import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.bootstrap.SealKeyState;
 import io.fencegate.sequencer.bootstrap.SealKeyTracker;
 import io.fencegate.sequencer.counters.CounterMirror;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.egress.ClientRoutes;
 import io.fencegate.sequencer.egress.EgressPublisher;
@@ -355,16 +356,19 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     @Override
     public int doBackgroundWork(final long nowNs) {
-        counters.onTable(table.leases(), table.waiters(), table.clientsCounted(), table.watches(), table.revision());
-        counters.onUsage(
-                table.waitersPerResource(),
-                table.watchesPerSession(),
-                table.access().rules().size());
-        counters.onJournals(journals.registry().entries().size());
+        counters.set(SequencerCounter.LEASES, table.leases());
+        counters.set(SequencerCounter.WAITERS, table.waiters());
+        counters.set(SequencerCounter.CLIENTS, table.clientsCounted());
+        counters.set(SequencerCounter.WATCHES, table.watches());
+        counters.set(SequencerCounter.LEASE_EVENTS, table.revision());
+        counters.set(SequencerCounter.WAITERS_PER_RESOURCE, table.waitersPerResource());
+        counters.set(SequencerCounter.WATCHES_PER_SESSION, table.watchesPerSession());
+        counters.set(SequencerCounter.ACCESS_RULES, table.access().rules().size());
+        counters.set(SequencerCounter.JOURNALS, journals.registry().entries().size());
         counters.onLimits(table.limits().current());
         counters.onOperatorState(table.access(), table.limits());
         reportRules();
-        counters.onGrantsWithheld(table.withheldMs(clock.logTimeMs()));
+        counters.set(SequencerCounter.GRANTS_WITHHELD, table.withheldMs(clock.logTimeMs()));
         return mirror.poll();
     }
 

@@ -5,6 +5,7 @@ import io.fencegate.core.lease.LeaseTable;
 import io.fencegate.core.lease.watch.Watch;
 import io.fencegate.core.lease.watch.WatchEvent;
 import io.fencegate.core.lease.watch.WatchEventSink;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.egress.EgressSessions;
 import io.fencegate.sequencer.egress.EventPublisher;
@@ -88,7 +89,7 @@ final class WatchRouter implements WatchEventSink {
             delivery.revision = event.revision();
         } else {
             delivery.state = State.GAP_PENDING;
-            counters.onWatchDropped();
+            counters.increment(SequencerCounter.WATCHES_DROPPED);
         }
     }
 

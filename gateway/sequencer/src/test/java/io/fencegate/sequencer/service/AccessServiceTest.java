@@ -12,6 +12,7 @@ import io.fencegate.core.access.Principal;
 import io.fencegate.core.access.Right;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.sequencer.egress.AccessPublisher;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -121,7 +122,7 @@ class AccessServiceTest {
         assertEquals(1, fixture.counters.refusals(LeaseVerdict.TOO_MANY_RULES));
         assertEquals(
                 AccessPublisher.RULES_PER_PAGE_MAX, fixture.takeSaid().get(1).split("1/" + principal, -1).length - 1);
-        assertEquals(0, fixture.counters.egressFailures());
+        assertEquals(0, fixture.counters.get(SequencerCounter.EGRESS_FAILURES));
     }
 
     @Test
@@ -154,7 +155,7 @@ class AccessServiceTest {
         assertEquals("2: NOT_ALLOWED client=2 token=0 holder=0 end=UNKNOWN", said.get(0));
         assertTrue(said.stream().skip(1).allMatch(line -> line.startsWith("1: ")), said::toString);
         fixture.service.doBackgroundWork(0);
-        assertEquals(1, fixture.counters.watches());
+        assertEquals(1, fixture.counters.get(SequencerCounter.WATCHES));
     }
 
     @Test
@@ -237,8 +238,8 @@ class AccessServiceTest {
     private List<Long> gauges() {
         fixture.service.doBackgroundWork(0);
         return List.of(
-                fixture.counters.waitersPerResource(),
-                fixture.counters.watchesPerSession(),
-                fixture.counters.accessRules());
+                fixture.counters.get(SequencerCounter.WAITERS_PER_RESOURCE),
+                fixture.counters.get(SequencerCounter.WATCHES_PER_SESSION),
+                fixture.counters.get(SequencerCounter.ACCESS_RULES));
     }
 }

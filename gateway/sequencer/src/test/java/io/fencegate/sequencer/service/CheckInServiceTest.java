@@ -25,6 +25,7 @@ import io.fencegate.core.registry.RegistryAction;
 import io.fencegate.core.registry.Stamp;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -73,7 +74,7 @@ class CheckInServiceTest {
         assertEquals(
                 List.of("1: CHANGED 1/2=5@gw token=1 now=90000 highest=13 forgotten=0 2:[1, -1, 11, 12, 90000]"),
                 fixture.takeSaid());
-        assertEquals(0, fixture.counters.clients());
+        assertEquals(0, fixture.counters.get(SequencerCounter.CLIENTS));
         assertEquals(0, fixture.timers.size());
     }
 

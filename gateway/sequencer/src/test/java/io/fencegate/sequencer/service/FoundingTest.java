@@ -11,6 +11,7 @@ import io.fencegate.cluster.IncompatibleNodeException;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -97,7 +98,7 @@ class FoundingTest {
         fixture.fire(timerOf(OURS), 1002);
         fixture.fire(timerOf(new BootstrapConfig(1, ServiceFixture.TICK_MS, OTHERS)), 1002);
 
-        assertEquals(2, fixture.counters.foundingsIgnored());
+        assertEquals(2, fixture.counters.get(SequencerCounter.BOOTSTRAPS_IGNORED));
         assertArrayEquals(recordsOfState(before), recordsOfState(fixture.snapshot()));
     }
 

@@ -10,6 +10,7 @@ import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.bootstrap.LeaseSettings;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -81,7 +82,7 @@ class GrantDelayTest {
                         "1: Described holder=0 token=0 ttl=0 remaining=19500 waiters=1 name=orders",
                         "1: Leases [] more=0 last="),
                 fixture.takeSaid());
-        assertEquals(19_500, fixture.counters.grantsWithheldMs());
+        assertEquals(19_500, fixture.counters.get(SequencerCounter.GRANTS_WITHHELD));
     }
 
     @Test
@@ -116,7 +117,7 @@ class GrantDelayTest {
         tickUntil(fixture, END_MS);
         fixture.service.doBackgroundWork(0);
         assertEquals(Map.of(), fixture.timers);
-        assertEquals(0, fixture.counters.grantsWithheldMs());
+        assertEquals(0, fixture.counters.get(SequencerCounter.GRANTS_WITHHELD));
     }
 
     @Test

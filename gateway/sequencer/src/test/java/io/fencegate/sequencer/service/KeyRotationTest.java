@@ -12,6 +12,7 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.SealKey.Action;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.sequencer.snapshot.SnapshotAdapter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -50,9 +51,9 @@ class KeyRotationTest {
                         "1: Renewed client=7 token=1 seal=" + seal(ONE)),
                 fixture.said);
         assertEquals(ONE.fingerprint(), fixture.counters.keyFingerprint(0));
-        assertEquals(1, fixture.counters.keysRevision());
+        assertEquals(1, fixture.counters.get(SequencerCounter.KEYS_REVISION));
         ids.forEach(id -> fixture.fire(id, 1003));
-        assertEquals(2, fixture.counters.foundingsIgnored());
+        assertEquals(2, fixture.counters.get(SequencerCounter.BOOTSTRAPS_IGNORED));
         fixture.termOnly(1, 2000);
         assertTrue(fixture.timers.keySet().stream().noneMatch(id -> id < 0));
     }
@@ -146,7 +147,7 @@ class KeyRotationTest {
                 1, 1001, new ChangeKeyCommand(OPERATOR, ++request, Action.ADD, TWO.fingerprint(), 1, seal(ONE)));
 
         assertEquals(Long.SIZE + 3, fixture.counters.refusals(LeaseVerdict.BAD_KEY_SEAL));
-        assertEquals(1, fixture.counters.keysRevision());
+        assertEquals(1, fixture.counters.get(SequencerCounter.KEYS_REVISION));
     }
 
     @Test
@@ -288,7 +289,7 @@ class KeyRotationTest {
         for (final byte[] bytes : records.subList(0, records.size() - 1)) {
             adapter.onRecord(new UnsafeBuffer(bytes), 0, bytes.length);
         }
-        assertEquals(0, fixture.counters.keysRevision());
+        assertEquals(0, fixture.counters.get(SequencerCounter.KEYS_REVISION));
         final byte[] end = records.get(records.size() - 1);
 
         assertThrows(IncompatibleNodeException.class, () -> adapter.onRecord(new UnsafeBuffer(end), 0, end.length));

@@ -11,6 +11,7 @@ import io.fencegate.cluster.IncompatibleNodeException;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.lease.command.LeaseLimits;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.sequencer.snapshot.SnapshotException;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ class SequencerServiceTest {
 
         assertEquals("1: Released", fixture.said.get(3));
         assertEquals("3: Granted client=8 request=1 token=2 remaining=1000", fixture.said.get(4));
-        assertEquals(0, fixture.counters.egressFailures());
+        assertEquals(0, fixture.counters.get(SequencerCounter.EGRESS_FAILURES));
     }
 
     @Test
@@ -59,7 +60,7 @@ class SequencerServiceTest {
         final ServiceFixture fixture = annHoldsAndBobWaits(new ServiceFixture());
         fixture.close(2, 1020);
         fixture.release(1, 1030, ANN, 2, TOKEN_1);
-        assertEquals(1, fixture.counters.egressFailures());
+        assertEquals(1, fixture.counters.get(SequencerCounter.EGRESS_FAILURES));
 
         fixture.open(4, 1040);
         fixture.acquire(4, 1050, BOB, 1, 5000);
@@ -78,8 +79,8 @@ class SequencerServiceTest {
             fixture.release(2, 2210, BOB, 2, TOKEN_2);
         }
 
-        assertEquals(0, leader.counters.egressFailures());
-        assertEquals(5, mute.counters.egressFailures());
+        assertEquals(0, leader.counters.get(SequencerCounter.EGRESS_FAILURES));
+        assertEquals(5, mute.counters.get(SequencerCounter.EGRESS_FAILURES));
         assertEquals(1, mute.counters.refusals(LeaseVerdict.MALFORMED));
         assertSame(leader.snapshot(), mute.snapshot());
         assertEquals(leader.timers, mute.timers);

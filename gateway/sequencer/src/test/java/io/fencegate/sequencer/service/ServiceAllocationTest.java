@@ -27,6 +27,7 @@ import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.WireCommands;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.counters.CounterMirror;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteOrder;
@@ -107,7 +108,7 @@ final class ServiceAllocationTest {
         assertTrue(holder.count(DescribedDecoder.TEMPLATE_ID) >= COUNTED, "described");
         assertTrue(other.count(LeasesDecoder.TEMPLATE_ID) >= COUNTED, "listed");
         assertTrue(other.count(LeaseEventDecoder.TEMPLATE_ID) >= 6 * COUNTED, "events");
-        assertEquals(0, counters.egressFailures());
+        assertEquals(0, counters.get(SequencerCounter.EGRESS_FAILURES));
     }
 
     /** The JVM allocates a few bytes of its own when it swaps compiled code; the service would in every round. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.aeron.Publication;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -76,7 +77,7 @@ final class SharedSessionsTest {
         assertLast("1: Watching");
         detach(OLDER, FIRST);
         node.service.doBackgroundWork(0);
-        assertEquals(1, node.counters.watches());
+        assertEquals(1, node.counters.get(SequencerCounter.WATCHES));
     }
 
     @Test

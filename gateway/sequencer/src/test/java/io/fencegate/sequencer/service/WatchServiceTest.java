@@ -8,6 +8,7 @@ import io.aeron.Publication;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.lease.command.LeaseLimits;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -85,8 +86,8 @@ class WatchServiceTest {
                         "2: Event watch=5 revision=3 GRANTED holder=7 token=2 remaining=1000 name=orders",
                         "1: Granted client=7 request=3 token=2 remaining=1000"),
                 fixture.takeSaid());
-        assertEquals(1, fixture.counters.watchesDropped());
-        assertEquals(0, fixture.counters.egressFailures());
+        assertEquals(1, fixture.counters.get(SequencerCounter.WATCHES_DROPPED));
+        assertEquals(0, fixture.counters.get(SequencerCounter.EGRESS_FAILURES));
 
         fixture.answersOffers(3, 1);
         fixture.fire(2, 1200);
@@ -115,7 +116,7 @@ class WatchServiceTest {
         final ServiceFixture fixture = started(new ServiceFixture());
         fixture.answersOffers(3, Publication.NOT_CONNECTED);
         fixture.watch(3, 1000, EVE, 1, "or");
-        assertEquals(1, fixture.counters.egressFailures());
+        assertEquals(1, fixture.counters.get(SequencerCounter.EGRESS_FAILURES));
         assertEquals(Map.of(1L, 1100L), fixture.timers, "while somebody watches, it ticks");
 
         fixture.answersOffers(3, 1);

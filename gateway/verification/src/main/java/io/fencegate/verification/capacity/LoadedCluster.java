@@ -9,6 +9,7 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.SequencerNode;
 import io.fencegate.sequencer.bootstrap.LeaseSettings;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,13 +84,21 @@ final class LoadedCluster implements AutoCloseable {
 
     /** How many leases the fullest node knows, the probe's included. */
     long leasesMost() {
-        return nodes.stream().mapToLong(node -> node.counters().leases()).max().orElse(0);
+        return nodes.stream()
+                .mapToLong(node -> node.counters().get(SequencerCounter.LEASES))
+                .max()
+                .orElse(0);
     }
 
     /** Waits until all nodes know as many leases as each other, and more than the probe's. Returns their count. */
     long awaitLeases() {
         final long deadlineNs = System.nanoTime() + AGREE_NS;
-        while (nodes.stream().map(node -> node.counters().leases()).distinct().count() > 1 || leasesMost() <= 1) {
+        while (nodes.stream()
+                                .map(node -> node.counters().get(SequencerCounter.LEASES))
+                                .distinct()
+                                .count()
+                        > 1
+                || leasesMost() <= 1) {
             client.probe();
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new IllegalStateException("nodes know different leases: most=" + leasesMost());

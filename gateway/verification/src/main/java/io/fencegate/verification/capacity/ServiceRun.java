@@ -5,6 +5,7 @@ import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.counters.CounterMirror;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.verification.simulator.sequencer.NodeContext;
@@ -62,9 +63,9 @@ final class ServiceRun {
         final long listNs = endAll();
         final Stopwatch ticks = new Stopwatch();
         final Stopwatch commands = new Stopwatch();
-        while (counters.leases() > 0) {
+        while (counters.get(SequencerCounter.LEASES) > 0) {
             tick(ticks);
-            for (int i = 0; i < COMMANDS_PER_TICK && counters.leases() > 0; i += 2) {
+            for (int i = 0; i < COMMANDS_PER_TICK && counters.get(SequencerCounter.LEASES) > 0; i += 2) {
                 command(commands, load.buffer(), load.probe(++requestId, TTL_MS));
                 command(commands, load.buffer(), load.endProbe(++requestId, session.tokenLast()));
             }
@@ -93,24 +94,24 @@ final class ServiceRun {
     private void tick(final Stopwatch stopwatch) {
         timestampMs++;
         cluster.logPosition(cluster.logPosition() + ENTRY_LENGTH);
-        final long events = counters.leaseEvents();
+        final long events = counters.get(SequencerCounter.LEASE_EVENTS);
         final long timerId = cluster.timerIdLast();
         cluster.cancelTimer(timerId); // A timer fires once.
         stopwatch.start();
         service.onTimerEvent(timerId, timestampMs);
         stopwatch.stop();
         service.doBackgroundWork(0);
-        stopwatch.work(counters.leaseEvents() - events);
+        stopwatch.work(counters.get(SequencerCounter.LEASE_EVENTS) - events);
     }
 
     private void command(final Stopwatch stopwatch, final UnsafeBuffer buffer, final int length) {
         cluster.logPosition(cluster.logPosition() + ENTRY_LENGTH);
-        final long events = counters.leaseEvents();
+        final long events = counters.get(SequencerCounter.LEASE_EVENTS);
         stopwatch.start();
         service.onSessionMessage(session, timestampMs, buffer, 0, length, null);
         stopwatch.stop();
         service.doBackgroundWork(0);
-        stopwatch.work(counters.leaseEvents() - events);
+        stopwatch.work(counters.get(SequencerCounter.LEASE_EVENTS) - events);
     }
 
     private static long heapBytes() {

@@ -30,6 +30,7 @@ import io.fencegate.core.login.LoginRefusal;
 import io.fencegate.core.login.LoginVerifier;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
+import io.fencegate.sequencer.counters.SequencerCounter;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -116,7 +117,7 @@ class AccessTest {
         final Grant second = bob.acquire("orders/1", TTL, Duration.ZERO).grant();
         assertEquals(second.token(), root.revoke("orders/1").revokedToken());
         assertTrue(counters().refusals(LeaseVerdict.NOT_ALLOWED) >= 10);
-        assertEquals(0, counters().loginsRefused());
+        assertEquals(0, counters().get(SequencerCounter.LOGINS_REFUSED));
     }
 
     @Test
@@ -150,7 +151,7 @@ class AccessTest {
         assertEquals(
                 LoginRefusal.WRONG_CREDENTIALS, refusalOf(connect(base().withCredentials("eve", secret("alice")))));
         assertEquals(LoginRefusal.LOGIN_REQUIRED, refusalOf(connect(base())));
-        assertTrue(counters().loginsRefused() >= 3);
+        assertTrue(counters().get(SequencerCounter.LOGINS_REFUSED) >= 3);
         // Without an operator, whoever is let in may do everything, but not in another's name.
         final FencegateClient bob = connect("bob");
         assertEquals(grant.token(), bob.revoke("orders").revokedToken());
@@ -176,7 +177,7 @@ class AccessTest {
         final FencegateClient third = connect(base().withTimeouts(
                         TimeUnit.SECONDS.toNanos(2), TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(2)));
         assertEquals(LoginRefusal.SESSION_LIMIT, refusalOf(third));
-        assertTrue(counters().sessionsRefused() >= 1);
+        assertTrue(counters().get(SequencerCounter.SESSIONS_REFUSED) >= 1);
         assertEquals(2, counters().sessions());
         first.close();
         pollUntil(() -> counters().sessions() == 1, second);
