@@ -47,19 +47,8 @@ public record JournalConfig(
     public static final int CEILING_HEADROOM_MAX = 1 << 20;
 
     /**
-     * Creates a configuration.
+     * Validates the values.
      *
-     * @param directory the journal directory, created if necessary
-     * @param segmentLength the size of a segment file in bytes, 1 MiB to 1 GiB; the current and the next segment are
-     *     preallocated
-     * @param freeFloorBytes the disk reserve: bytes to leave free on the file system
-     * @param fenceLogReserveLength the bytes preallocated for the fence log, 64 KiB to 256 MiB
-     * @param isSynced whether to expect continuous syncs and therefore avoid dirtying pages in advance; this does not
-     *     by itself make writes durable
-     * @param retainedBytes the bytes of history to keep, or {@link #RETAINED_BYTES_ALL}; data needed for recovery and
-     *     each resource's last record are kept regardless
-     * @param retainedNs the age of history to keep in nanoseconds, or {@link #RETAINED_NS_ALL}
-     * @param ceilingHeadroom how many tokens ahead the gateway syncs a token ceiling; see {@link #withCeilingHeadroom}
      * @throws IllegalArgumentException if the directory is null or a value is out of range
      */
     public JournalConfig {
@@ -72,32 +61,6 @@ public record JournalConfig(
         check("retainedBytes", retainedBytes, 0, RETAINED_BYTES_ALL);
         check("retainedNs", retainedNs, 0, RETAINED_NS_ALL);
         check("ceilingHeadroom", ceilingHeadroom, 0, CEILING_HEADROOM_MAX);
-    }
-
-    /**
-     * Creates a configuration without a token ceiling.
-     *
-     * @param directory the journal directory, created if necessary
-     * @param segmentLength the size of a segment file in bytes, 1 MiB to 1 GiB; the current and the next segment are
-     *     preallocated
-     * @param freeFloorBytes the disk reserve: bytes to leave free on the file system
-     * @param fenceLogReserveLength the bytes preallocated for the fence log, 64 KiB to 256 MiB
-     * @param isSynced whether to expect continuous syncs and therefore avoid dirtying pages in advance; this does not
-     *     by itself make writes durable
-     * @param retainedBytes the bytes of history to keep, or {@link #RETAINED_BYTES_ALL}; data needed for recovery and
-     *     each resource's last record are kept regardless
-     * @param retainedNs the age of history to keep in nanoseconds, or {@link #RETAINED_NS_ALL}
-     * @throws IllegalArgumentException if the directory is null or a value is out of range
-     */
-    public JournalConfig(
-            final Path directory,
-            final long segmentLength,
-            final long freeFloorBytes,
-            final int fenceLogReserveLength,
-            final boolean isSynced,
-            final long retainedBytes,
-            final long retainedNs) {
-        this(directory, segmentLength, freeFloorBytes, fenceLogReserveLength, isSynced, retainedBytes, retainedNs, 0);
     }
 
     /**
@@ -122,7 +85,8 @@ public record JournalConfig(
                 fenceLogReserveLength,
                 false,
                 RETAINED_BYTES_ALL,
-                RETAINED_NS_ALL);
+                RETAINED_NS_ALL,
+                0);
     }
 
     /**

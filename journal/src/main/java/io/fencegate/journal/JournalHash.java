@@ -3,10 +3,13 @@ package io.fencegate.journal;
 import io.fencegate.journal.reading.JournalDigest;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
+import io.fencegate.journal.recovery.RecordView;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.agrona.DirectBuffer;
 
 /**
  * The SHA-256 hash of a range of journal records. Store it elsewhere to check later that the range was not rewritten.
@@ -56,16 +59,34 @@ public record JournalHash(long positionFirst, long positionLast, String sha256) 
      */
     public static JournalHash of(
             final Path directory, final long positionFirst, final long positionLast, final boolean isCopy) {
+        final Replay replay = Replay.of(directory);
+        return of(isCopy ? replay.copy() : replay, positionFirst, positionLast, RecordView::encoded);
+    }
+
+    /** Like {@link #of}, for {@link LogicalRecord}s: the result is the same on all members of a replicated gateway. */
+    public static JournalHash ofLogical(final Path directory, final long positionFirst, final long positionLast) {
+        final LogicalRecord logical = new LogicalRecord();
+        return of(
+                Replay.of(directory),
+                positionFirst,
+                positionLast,
+                record -> logical.of(record).bytes());
+    }
+
+    private static JournalHash of(
+            final Replay replay,
+            final long positionFirst,
+            final long positionLast,
+            final Function<RecordView, DirectBuffer> bytes) {
         final JournalDigest digest = new JournalDigest();
-        final Replay replay =
-                Replay.of(directory).positions(positionFirst, positionLast).nameless();
-        try (JournalReader reader = (isCopy ? replay.copy() : replay).open()) {
+        try (JournalReader reader =
+                replay.positions(positionFirst, positionLast).nameless().open()) {
             if (positionLast > 0 && positionLast < reader.positionFirst()) {
                 throw new JournalTrimmedException(positionFirst, reader.positionFirst());
             }
             int polled;
             do {
-                polled = reader.poll(digest::add, POLL_LIMIT);
+                polled = reader.poll(record -> digest.add(record.position(), bytes.apply(record)), POLL_LIMIT);
             } while (polled > 0);
         }
         return new JournalHash(digest.positionFirst(), digest.positionLast(), digest.finish());

@@ -251,7 +251,7 @@ class JournalBatchTest {
                     },
                     100);
         }
-        assertEquals(LogicalHash.of(path(), 2, 18), LogicalHash.of(member, 2, 18));
+        assertEquals(JournalHash.ofLogical(path(), 2, 18), JournalHash.ofLogical(member, 2, 18));
     }
 
     /** Checks the recovered position, and that the journal goes on from it without the removed records. */

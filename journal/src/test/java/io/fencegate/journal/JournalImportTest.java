@@ -71,7 +71,7 @@ class JournalImportTest {
         assertEquals(5, report.positionLast());
         assertFalse(JournalImport.isUnfinished(target));
         assertEquals(JournalRole.IMPORTED, JournalRole.of(target));
-        assertEquals(LogicalHash.of(source, 1, 4), LogicalHash.of(target, 1, 4));
+        assertEquals(JournalHash.ofLogical(source, 1, 4), JournalHash.ofLogical(target, 1, 4));
         assertThrows(JournalForeignException.class, () -> JournalFixture.open(source));
         try (Journal journal = Journal.resume(JournalFixture.config(target), fixture)) {
             assertEquals(List.of("orders token=7 last=7/2 at 1/4"), fixture.told);

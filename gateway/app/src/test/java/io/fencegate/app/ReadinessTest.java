@@ -40,7 +40,7 @@ class ReadinessTest {
         final List<SequencerConfig> configs =
                 SequencerConfig.embedded(PortFinder.members("localhost", 1), own, memory, SealKey.Source.of()).stream()
                         .map(config -> config.withNode(
-                                base -> base.with(new MaintenanceConfig(1 << 20, 1 << 20, 1000, 200, 2000))))
+                                base -> base.with(new MaintenanceConfig(1 << 20, 1 << 20, 1000, 200, 2000, 0))))
                         .toList();
         try (SequencerCluster cluster =
                 SequencerCluster.launchHosting(configs, () -> service, (id, reason, fact, cause) -> stops.add(fact))) {

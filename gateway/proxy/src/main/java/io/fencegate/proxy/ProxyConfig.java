@@ -58,31 +58,18 @@ public record ProxyConfig(
         }
     }
 
-    /** Creates settings with the default limit on Java clients. */
-    public ProxyConfig(
-            final InetSocketAddress listen,
-            final Path tlsCertificate,
-            final Path tlsKey,
-            final Path tlsClientCa,
-            final boolean loginRequired,
-            final boolean insecure,
-            final int connections,
-            final Duration idleTimeout) {
-        this(
-                listen,
-                tlsCertificate,
-                tlsKey,
-                tlsClientCa,
-                loginRequired,
-                insecure,
-                connections,
-                idleTimeout,
-                JAVA_CLIENTS_DEFAULT);
-    }
-
     /** Returns the default settings for a loopback address: no TLS, and optional logins. */
     public static ProxyConfig of(final InetSocketAddress listen) {
-        return new ProxyConfig(listen, null, null, null, false, false, CONNECTIONS_DEFAULT, IDLE_TIMEOUT_DEFAULT);
+        return new ProxyConfig(
+                listen,
+                null,
+                null,
+                null,
+                false,
+                false,
+                CONNECTIONS_DEFAULT,
+                IDLE_TIMEOUT_DEFAULT,
+                JAVA_CLIENTS_DEFAULT);
     }
 
     public boolean hasTls() {

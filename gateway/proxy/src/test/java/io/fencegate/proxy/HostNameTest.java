@@ -110,7 +110,8 @@ class HostNameTest {
                     TestCertificate.write(directory.resolve("proxy.pem"), server.certificatePem() + server.keyPem());
             final Path otherCa = TestCertificate.write(
                     directory.resolve("ca.pem"), certificateFor("shop_locks").certificatePem());
-            launch(new ProxyConfig(LOOPBACK, pem, pem, null, false, false, 100, IDLE_TIMEOUT));
+            launch(new ProxyConfig(
+                    LOOPBACK, pem, pem, null, false, false, 100, IDLE_TIMEOUT, ProxyConfig.JAVA_CLIENTS_DEFAULT));
 
             assertUnreachable("other_locks", pem, "DNS:other_locks");
             assertUnreachable("other_locks", pem, "DNS:other_locks");

@@ -173,10 +173,20 @@ class LifecycleTest extends ProxyFixture {
         assertFalse(wildcard(null, false, true).hasTls());
         assertThrows(
                 IllegalArgumentException.class,
-                () -> new ProxyConfig(LOOPBACK, null, null, pem, false, false, 1, IDLE_TIMEOUT));
+                () -> new ProxyConfig(
+                        LOOPBACK, null, null, pem, false, false, 1, IDLE_TIMEOUT, ProxyConfig.JAVA_CLIENTS_DEFAULT));
     }
 
     private static ProxyConfig wildcard(final Path pem, final boolean loginRequired, final boolean insecure) {
-        return new ProxyConfig(new InetSocketAddress(0), pem, pem, null, loginRequired, insecure, 1, IDLE_TIMEOUT);
+        return new ProxyConfig(
+                new InetSocketAddress(0),
+                pem,
+                pem,
+                null,
+                loginRequired,
+                insecure,
+                1,
+                IDLE_TIMEOUT,
+                ProxyConfig.JAVA_CLIENTS_DEFAULT);
     }
 }

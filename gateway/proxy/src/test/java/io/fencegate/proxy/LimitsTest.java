@@ -23,12 +23,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each limit on a connection refuses in its own way, and spares the other connections. */
 class LimitsTest extends ProxyFixture {
     private static final int MIB = 1 << 20;
-    private static final ProxyConfig WITH_LOGIN =
-            new ProxyConfig(LOOPBACK, null, null, null, true, false, 10, IDLE_TIMEOUT);
+    private static final ProxyConfig WITH_LOGIN = new ProxyConfig(
+            LOOPBACK, null, null, null, true, false, 10, IDLE_TIMEOUT, ProxyConfig.JAVA_CLIENTS_DEFAULT);
 
     @Test
     void aConnectionAboveTheLimitIsToldSo() throws IOException {
-        launch(new ProxyConfig(LOOPBACK, null, null, null, false, false, 1, IDLE_TIMEOUT));
+        launch(new ProxyConfig(
+                LOOPBACK, null, null, null, false, false, 1, IDLE_TIMEOUT, ProxyConfig.JAVA_CLIENTS_DEFAULT));
         final RawClient first = connect();
         assertEquals("+PONG", first.call("PING"));
         final RawClient second = connect().send("FG.GET", "a");

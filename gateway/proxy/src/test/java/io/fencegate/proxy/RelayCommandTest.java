@@ -18,7 +18,8 @@ class RelayCommandTest extends ProxyFixture {
 
     @Test
     void itNeedsTheRequiredLoginAndAKnownVersion() throws IOException {
-        launch(new ProxyConfig(LOOPBACK, null, null, null, true, false, 10, IDLE_TIMEOUT));
+        launch(new ProxyConfig(
+                LOOPBACK, null, null, null, true, false, 10, IDLE_TIMEOUT, ProxyConfig.JAVA_CLIENTS_DEFAULT));
         final RawClient client = connect();
         client.send("FG.RELAY", "1").expectError("NOAUTH");
         assertEquals("+OK", client.call("AUTH", "alice", FakeBackend.SECRET));
@@ -49,7 +50,8 @@ class RelayCommandTest extends ProxyFixture {
         final TestCertificate certificate = new TestCertificate();
         final Path pem = TestCertificate.write(
                 directory.resolve("proxy.pem"), certificate.certificatePem() + certificate.keyPem());
-        launch(new ProxyConfig(LOOPBACK, pem, pem, null, false, false, 100, IDLE_TIMEOUT));
+        launch(new ProxyConfig(
+                LOOPBACK, pem, pem, null, false, false, 100, IDLE_TIMEOUT, ProxyConfig.JAVA_CLIENTS_DEFAULT));
         for (int i = 0; i < 20; i++) {
             final RawClient client =
                     connect(certificate.clientContext(null).getSocketFactory().createSocket());

@@ -51,7 +51,16 @@ class StockClientsTest {
         final Path pem = TestCertificate.write(
                 directory.resolve("proxy.pem"), certificate.certificatePem() + certificate.keyPem());
         proxy = Proxy.launch(
-                new ProxyConfig(ProxyFixture.LOOPBACK, pem, pem, null, true, false, 100, Duration.ZERO),
+                new ProxyConfig(
+                        ProxyFixture.LOOPBACK,
+                        pem,
+                        pem,
+                        null,
+                        true,
+                        false,
+                        100,
+                        Duration.ZERO,
+                        ProxyConfig.JAVA_CLIENTS_DEFAULT),
                 ClientBackend.connect(servers.clientConfig()));
     }
 

@@ -209,7 +209,16 @@ class TlsTest extends ProxyFixture {
     }
 
     private ProxyConfig config(final Path clientCa, final int connections) {
-        return new ProxyConfig(LOOPBACK, certificateFile, keyFile, clientCa, false, false, connections, IDLE_TIMEOUT);
+        return new ProxyConfig(
+                LOOPBACK,
+                certificateFile,
+                keyFile,
+                clientCa,
+                false,
+                false,
+                connections,
+                IDLE_TIMEOUT,
+                ProxyConfig.JAVA_CLIENTS_DEFAULT);
     }
 
     private RawClient connect(final TestCertificate trusted, final TestCertificate own) throws Exception {

@@ -190,7 +190,7 @@ class FalseCommitTest {
 
     private void start(final ClusterTimings timings) {
         network = TestNetwork.open();
-        final MaintenanceConfig upkeep = new MaintenanceConfig(64 << 20, 1 << 20, 1000, 3000, 1000);
+        final MaintenanceConfig upkeep = new MaintenanceConfig(64 << 20, 1 << 20, 1000, 3000, 1000, 0);
         cluster = new SequencerTestCluster(directory, timings, upkeep, 1 << 30);
         cluster.startAll();
         client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LogBudgetClusterTest {
     private static final long ANN = 0xA000_0000_0000_0001L;
     private static final long BUDGET = 1 << 20;
-    private static final MaintenanceConfig UPKEEP = new MaintenanceConfig(256 << 10, 1 << 20, 1000, 3000, 1000);
+    private static final MaintenanceConfig UPKEEP = new MaintenanceConfig(256 << 10, 1 << 20, 1000, 3000, 1000, 0);
     private static final byte[] GARBAGE = new byte[1200];
     private static final int DOWN = 2;
 

@@ -291,7 +291,7 @@ class MaintenanceClusterTest {
     }
 
     private static MaintenanceConfig upkeep(final long snapshotLength) {
-        return new MaintenanceConfig(snapshotLength, 1 << 20, 1000, 3000, 1000);
+        return new MaintenanceConfig(snapshotLength, 1 << 20, 1000, 3000, 1000, 0);
     }
 
     private static Response acquire(final TestClient client, final long clientId, final long id, final String name) {

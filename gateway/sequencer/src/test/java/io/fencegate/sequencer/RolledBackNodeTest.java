@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RolledBackNodeTest {
     private static final long ANN = 0xA000_0000_0000_0001L;
     private static final long BUDGET = 64 << 20;
-    private static final MaintenanceConfig UPKEEP = new MaintenanceConfig(1 << 20, 1 << 20, 1000, 3000, 1000);
+    private static final MaintenanceConfig UPKEEP = new MaintenanceConfig(1 << 20, 1 << 20, 1000, 3000, 1000, 0);
     private static final String ROLLED_BACK = " has a directory that was rolled back to an earlier state; ";
     private static final String KEEPS = ROLLED_BACK + "it keeps its Raft directory unchanged until it sees a majority"
             + " run without it: start the other nodes. If they are rolled back too, see \"Rebuild the sequencer\"";

@@ -208,7 +208,7 @@ class SequencerNodeTest {
             }
         };
         final SequencerConfig config =
-                config().withNode(base -> base.with(new MaintenanceConfig(1 << 20, 1 << 20, 1000, 200, 2000)));
+                config().withNode(base -> base.with(new MaintenanceConfig(1 << 20, 1 << 20, 1000, 200, 2000, 0)));
         try (SequencerNode node = launch(config, slow);
                 TestClient client = new TestClient(
                         directory.resolve("client"),

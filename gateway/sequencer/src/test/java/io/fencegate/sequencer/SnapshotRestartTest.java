@@ -29,7 +29,7 @@ class SnapshotRestartTest {
     @BeforeEach
     void create(@TempDir final Path directory) {
         cluster = new SequencerTestCluster(
-                directory, new MaintenanceConfig(64 << 20, 1 << 20, 1000, 3000, 1000), 1 << 30);
+                directory, new MaintenanceConfig(64 << 20, 1 << 20, 1000, 3000, 1000, 0), 1 << 30);
         client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());
     }
 

@@ -39,20 +39,8 @@ public record GatewayConfig(
         Credentials credentials,
         GatewayScope scope) {
     /**
-     * Creates a configuration.
+     * Validates the values.
      *
-     * @param aeronDirectory the directory of a running media driver
-     * @param endpoints the endpoints that clients connect to
-     * @param journal the journal's configuration
-     * @param durability the failures that an acknowledged write survives
-     * @param fences the fence table's capacity and the payload limit
-     * @param sessions the session limits and timeouts
-     * @param threading the threads and their idle strategies
-     * @param keys the seal keys, reloaded every second if there are any; all verify seals and the first signs proofs.
-     *     Without keys the gateway trusts its clients
-     * @param credentials the principals that may connect or replay, reloaded every second; {@link CredentialBook#NONE}
-     *     disables login
-     * @param scope the token issuer and the partition that the gateway serves
      * @throws IllegalArgumentException if an argument is null or the Aeron directory is blank
      */
     public GatewayConfig {

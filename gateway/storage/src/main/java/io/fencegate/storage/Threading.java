@@ -66,23 +66,22 @@ public record Threading(
             () -> backoff(1000),
             () -> backoff(1000),
             () -> backoff(1000),
-            Thread::new);
+            Thread::new,
+            false);
 
     /** Threading for a dedicated core: the event loop busy-spins. This does not pin it; see {@link #withThreads}. */
-    public static final Threading DEDICATED =
-            new Threading(() -> BusySpinIdleStrategy.INSTANCE, () -> backoff(100), () -> backoff(1000));
+    public static final Threading DEDICATED = new Threading(
+            SchedulerMode.DEDICATED,
+            SLEEP_MAX_NS,
+            () -> BusySpinIdleStrategy.INSTANCE,
+            () -> backoff(100),
+            () -> backoff(1000),
+            Thread::new,
+            false);
 
     /**
-     * Creates a threading configuration.
+     * Validates the values.
      *
-     * @param mode how background agents are scheduled
-     * @param sleepMaxNs the longest an agent sleeps before it runs its timed work, in nanoseconds; positive
-     * @param eventLoop supplies the event loop's idle strategy
-     * @param sync supplies the sync agents' idle strategies
-     * @param admission supplies the idle strategies of the admission and replay agents
-     * @param threads creates the threads; each is given one of {@link #NAMES} before it starts
-     * @param isWoken whether the event loop sleeps until woken; {@code eventLoop} then applies only when wake-ups are
-     *     unavailable
      * @throws NullPointerException if an argument is null
      * @throws IllegalArgumentException if {@code sleepMaxNs} is not positive
      */
@@ -95,43 +94,6 @@ public record Threading(
         if (sleepMaxNs <= 0) {
             throw new IllegalArgumentException("out of range: sleepMaxNs=" + sleepMaxNs + " min=1");
         }
-    }
-
-    /**
-     * Creates a configuration whose event loop polls instead of waiting for wake-ups.
-     *
-     * @param mode how background agents are scheduled
-     * @param sleepMaxNs the longest an agent sleeps before it runs its timed work, in nanoseconds; positive
-     * @param eventLoop supplies the event loop's idle strategy
-     * @param sync supplies the sync agents' idle strategies
-     * @param admission supplies the idle strategies of the admission and replay agents
-     * @param threads creates the threads; each is given one of {@link #NAMES} before it starts
-     * @throws NullPointerException if an argument is null
-     * @throws IllegalArgumentException if {@code sleepMaxNs} is not positive
-     */
-    public Threading(
-            final SchedulerMode mode,
-            final long sleepMaxNs,
-            final Supplier<IdleStrategy> eventLoop,
-            final Supplier<IdleStrategy> sync,
-            final Supplier<IdleStrategy> admission,
-            final ThreadFactory threads) {
-        this(mode, sleepMaxNs, eventLoop, sync, admission, threads, false);
-    }
-
-    /**
-     * Creates a {@link SchedulerMode#DEDICATED} configuration with unpinned threads.
-     *
-     * @param eventLoop supplies the event loop's idle strategy
-     * @param sync supplies the sync agents' idle strategies
-     * @param admission supplies the idle strategies of the admission and replay agents
-     * @throws NullPointerException if an argument is null
-     */
-    public Threading(
-            final Supplier<IdleStrategy> eventLoop,
-            final Supplier<IdleStrategy> sync,
-            final Supplier<IdleStrategy> admission) {
-        this(SchedulerMode.DEDICATED, SLEEP_MAX_NS, eventLoop, sync, admission, Thread::new);
     }
 
     /**

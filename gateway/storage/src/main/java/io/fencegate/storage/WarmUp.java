@@ -6,7 +6,9 @@ import io.aeron.RethrowingErrorHandler;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.fencegate.codecs.internal.FileTree;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
+import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.Journal;
@@ -111,7 +113,9 @@ public final class WarmUp {
                 journal,
                 Durability.PROCESS,
                 new AppendedPosition(),
-                WarmUpRequests.PAYLOAD_LENGTH));
+                WarmUpRequests.PAYLOAD_LENGTH,
+                GatewayScope.DEFAULT,
+                TokenCeiling.none()));
     }
 
     private static UnsafeBuffer aligned(final int length) {

@@ -110,8 +110,8 @@ class SchedulerTest {
     }
 
     private void start(final SchedulerMode mode, final long sleepMaxNs) {
-        final Threading threading =
-                new Threading(mode, sleepMaxNs, WireFixture::idle, WireFixture::idle, WireFixture::idle, Thread::new);
+        final Threading threading = new Threading(
+                mode, sleepMaxNs, WireFixture::idle, WireFixture::idle, WireFixture::idle, Thread::new, false);
         scheduler = new Scheduler(threading, (agent, cause) -> failures.add(agent + ": " + cause.getMessage()));
         running.add(scheduler.runEventLoop(line, WireFixture.idle(), () -> {}));
         runOnDemand(syncs);

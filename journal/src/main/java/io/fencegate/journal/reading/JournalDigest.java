@@ -1,6 +1,5 @@
 package io.fencegate.journal.reading;
 
-import io.fencegate.journal.recovery.RecordView;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -27,10 +26,6 @@ public final class JournalDigest {
         } catch (final NoSuchAlgorithmException e) {
             throw new IllegalStateException("this JVM does not provide SHA-256", e);
         }
-    }
-
-    public void add(final RecordView record) {
-        add(record.position(), record.encoded());
     }
 
     public void add(final long position, final DirectBuffer bytes) {

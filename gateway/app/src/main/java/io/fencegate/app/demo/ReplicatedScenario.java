@@ -18,7 +18,6 @@ import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.JournalVerifier;
-import io.fencegate.journal.LogicalHash;
 import io.fencegate.replica.MemberConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -219,7 +218,7 @@ final class ReplicatedScenario {
 
     private List<JournalHash> digests() {
         return journals().stream()
-                .map(journal -> LogicalHash.of(journal, 1, Long.MAX_VALUE))
+                .map(journal -> JournalHash.ofLogical(journal, 1, Long.MAX_VALUE))
                 .toList();
     }
 

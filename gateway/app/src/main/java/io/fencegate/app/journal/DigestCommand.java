@@ -6,7 +6,6 @@ import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.journal.JournalHash;
-import io.fencegate.journal.LogicalHash;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,7 +44,7 @@ public final class DigestCommand extends JournalDirectoryCommand {
             throw new CommandException(ExitCode.USAGE, "the range is empty: --from " + from + " --to " + to);
         }
         for (final Path journal : GatewayDirectory.findJournals(directory)) {
-            final JournalHash hash = LogicalHash.of(journal, Math.max(1, from), to);
+            final JournalHash hash = JournalHash.ofLogical(journal, Math.max(1, from), to);
             print(Json.object()
                     .put("positionFirst", hash.positionFirst())
                     .put("positionLast", hash.positionLast())

@@ -67,8 +67,7 @@ final class NodeCounters implements CountersFile.Visitor {
             }
             case SequencerCounter.LIMIT_TYPE_ID -> {
                 final LeaseLimit limit = LeaseLimit.ofCode(code);
-                final String other =
-                        code == SequencerCounter.SESSIONS_LIMIT_CODE ? "sessions" : "code" + code;
+                final String other = code == SequencerCounter.SESSIONS_LIMIT_CODE ? "sessions" : "code" + code;
                 node.put("limits", limit == null ? other : limit.label(), value);
             }
             case SequencerCounter.KEY_FINGERPRINT_TYPE_ID -> {
@@ -76,7 +75,7 @@ final class NodeCounters implements CountersFile.Visitor {
                     keys.add(Math.min(code, keys.size()), String.format("%016x", value));
                 }
             }
-                // RaftCounters reads some of the others. Those of the driver and the archive are not reported.
+            // RaftCounters reads some of the others. Those of the driver and the archive are not reported.
             default -> SequencerCounter.ofType(typeId).ifPresent(counter -> node.put(counter.field(), value));
         }
     }

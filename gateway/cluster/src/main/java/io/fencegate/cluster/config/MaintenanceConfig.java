@@ -55,16 +55,6 @@ public record MaintenanceConfig(
         Ranges.check(logBudget >= 0, "logBudget", logBudget, "at least 0");
     }
 
-    /** Creates settings without a log budget. */
-    public MaintenanceConfig(
-            final long snapshotLength,
-            final long lagLengthMax,
-            final long lagMs,
-            final long stuckMs,
-            final long silenceMs) {
-        this(snapshotLength, lagLengthMax, lagMs, stuckMs, silenceMs, NO_LOG_BUDGET);
-    }
-
     /** Returns the milliseconds between two status messages, and between two checks of the log and snapshots. */
     public long tickMs() {
         return silenceMs / TICKS_PER_SILENCE_TIMEOUT;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** When a node calls itself ready, lagging or stuck; time is moved by hand. */
 class ReadinessTrackerTest {
-    private static final MaintenanceConfig CONFIG = new MaintenanceConfig(1 << 20, 1000, 500, 2000, 5000);
+    private static final MaintenanceConfig CONFIG = new MaintenanceConfig(1 << 20, 1000, 500, 2000, 5000, 0);
     private static final long STEP_MS = 100;
 
     private final ReadinessTracker tracker = new ReadinessTracker(CONFIG);

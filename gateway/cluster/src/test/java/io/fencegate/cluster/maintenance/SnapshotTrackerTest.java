@@ -116,10 +116,10 @@ class SnapshotTrackerTest {
         final MaintenanceConfig config = MaintenanceConfig.DEFAULT;
         assertEquals(1 << 20, config.withSnapshotLength(1 << 20).snapshotLength());
         assertThrows(IllegalArgumentException.class, () -> config.withSnapshotLength(65_535));
-        assertThrows(IllegalArgumentException.class, () -> new MaintenanceConfig(1 << 20, 0, 1, 100, 2000));
-        assertThrows(IllegalArgumentException.class, () -> new MaintenanceConfig(1 << 20, 1, 0, 100, 2000));
-        assertThrows(IllegalArgumentException.class, () -> new MaintenanceConfig(1 << 20, 1, 1, 99, 2000));
-        assertThrows(IllegalArgumentException.class, () -> new MaintenanceConfig(1 << 20, 1, 1, 100, 499));
+        assertThrows(IllegalArgumentException.class, () -> new MaintenanceConfig(1 << 20, 0, 1, 100, 2000, 0));
+        assertThrows(IllegalArgumentException.class, () -> new MaintenanceConfig(1 << 20, 1, 0, 100, 2000, 0));
+        assertThrows(IllegalArgumentException.class, () -> new MaintenanceConfig(1 << 20, 1, 1, 99, 2000, 0));
+        assertThrows(IllegalArgumentException.class, () -> new MaintenanceConfig(1 << 20, 1, 1, 100, 499, 0));
     }
 
     private RecordingLog recordings() {

@@ -60,15 +60,6 @@ public final class LeaseTable {
     private final NamePool names = new NamePool();
     private LeaseTimeSink times = LeaseTimeSink.NONE;
 
-    /** Creates an empty table that treats every waiter as connected. */
-    public LeaseTable(
-            final LiveLimits limits,
-            final TokenSequence tokens,
-            final LeaseResponseSink responses,
-            final WatchEventSink events) {
-        this(limits, tokens, responses, events, clientId -> true);
-    }
-
     /**
      * Creates an empty table that hands a lease to the first connected waiter. The others keep their queue positions.
      * If none is connected, the first waiter gets the lease.

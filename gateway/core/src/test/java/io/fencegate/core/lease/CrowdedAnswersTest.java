@@ -19,7 +19,8 @@ class CrowdedAnswersTest {
 
     private final ResponseLog log = new ResponseLog();
     private final TokenSequence tokens = new TokenSequence();
-    private final LeaseTable table = new LeaseTable(new LiveLimits(LeaseLimits.DEFAULT), tokens, log, log);
+    private final LeaseTable table =
+            new LeaseTable(new LiveLimits(LeaseLimits.DEFAULT), tokens, log, log, clientId -> true);
     private final UnsafeBuffer name = new UnsafeBuffer("orders".getBytes(StandardCharsets.US_ASCII));
 
     @Test

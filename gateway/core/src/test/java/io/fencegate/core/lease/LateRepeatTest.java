@@ -116,7 +116,8 @@ final class LateRepeatTest {
 
     private LeaseMachineState nothing() {
         final TokenSequence tokens = new TokenSequence();
-        return new LeaseMachineState(new LogClock(), tokens, new LeaseTable(new LiveLimits(LIMITS), tokens, log, log));
+        return new LeaseMachineState(
+                new LogClock(), tokens, new LeaseTable(new LiveLimits(LIMITS), tokens, log, log, clientId -> true));
     }
 
     /** A command, to be told again and again. */

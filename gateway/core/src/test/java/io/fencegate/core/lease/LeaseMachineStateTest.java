@@ -155,6 +155,8 @@ final class LeaseMachineStateTest {
     private LeaseMachineState newState() {
         final TokenSequence tokens = new TokenSequence();
         return new LeaseMachineState(
-                new LogClock(), tokens, new LeaseTable(new LiveLimits(LeaseLimits.DEFAULT), tokens, log, log));
+                new LogClock(),
+                tokens,
+                new LeaseTable(new LiveLimits(LeaseLimits.DEFAULT), tokens, log, log, clientId -> true));
     }
 }

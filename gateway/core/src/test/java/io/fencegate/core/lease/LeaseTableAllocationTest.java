@@ -36,7 +36,7 @@ final class LeaseTableAllocationTest {
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final Answers answers = new Answers();
     private final TokenSequence tokens = new TokenSequence();
-    private final LeaseTable table = new LeaseTable(new LiveLimits(LIMITS), tokens, answers, answers);
+    private final LeaseTable table = new LeaseTable(new LiveLimits(LIMITS), tokens, answers, answers, clientId -> true);
     private final DecodedCommand command = new DecodedCommand();
     private final UnsafeBuffer names = new UnsafeBuffer(new byte[256]);
     private long requestId;

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 final class LeaseTableTest {
     private final ResponseLog log = new ResponseLog();
     private final TokenSequence tokens = new TokenSequence();
-    private final LeaseTable table = new LeaseTable(new LiveLimits(LeaseLimits.DEFAULT), tokens, log, log);
+    private final LeaseTable table =
+            new LeaseTable(new LiveLimits(LeaseLimits.DEFAULT), tokens, log, log, clientId -> true);
 
     @BeforeEach
     void aTermBegins() {

@@ -26,7 +26,9 @@ final class ShippedLeaseTable implements LeaseRules {
         this.limits = limits;
         this.answers = answers;
         state = new LeaseMachineState(
-                new LogClock(), tokens, new LeaseTable(new LiveLimits(limits), tokens, answers, answers));
+                new LogClock(),
+                tokens,
+                new LeaseTable(new LiveLimits(limits), tokens, answers, answers, clientId -> true));
     }
 
     @Override

@@ -28,27 +28,4 @@ public record Served(
         AppendedPosition appended,
         int payloadLengthMax,
         GatewayScope scope,
-        TokenCeiling ceiling) {
-    /** Creates the state of a gateway whose opens all wait for a sync. */
-    public Served(
-            final FenceTable fences,
-            final Sealer sealer,
-            final Journal journal,
-            final Durability durability,
-            final AppendedPosition appended,
-            final int payloadLengthMax,
-            final GatewayScope scope) {
-        this(fences, sealer, journal, durability, appended, payloadLengthMax, scope, TokenCeiling.none());
-    }
-
-    /** Creates the state of a gateway with {@link GatewayScope#DEFAULT}. */
-    public Served(
-            final FenceTable fences,
-            final Sealer sealer,
-            final Journal journal,
-            final Durability durability,
-            final AppendedPosition appended,
-            final int payloadLengthMax) {
-        this(fences, sealer, journal, durability, appended, payloadLengthMax, GatewayScope.DEFAULT);
-    }
-}
+        TokenCeiling ceiling) {}

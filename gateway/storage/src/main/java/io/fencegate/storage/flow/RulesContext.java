@@ -20,14 +20,4 @@ public record RulesContext(
         Recorder recorder,
         SyncProgress synced,
         boolean isDurableOnceSynced,
-        GatewayScope scope) {
-    /** Creates a context with {@link GatewayScope#DEFAULT}. */
-    public RulesContext(
-            final FenceTable fences,
-            final Sealer sealer,
-            final Recorder recorder,
-            final SyncProgress synced,
-            final boolean isDurableOnceSynced) {
-        this(fences, sealer, recorder, synced, isDurableOnceSynced, GatewayScope.DEFAULT);
-    }
-}
+        GatewayScope scope) {}

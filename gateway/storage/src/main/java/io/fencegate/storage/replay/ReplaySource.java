@@ -6,7 +6,6 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.index.JournalIndex;
 import io.fencegate.journal.recovery.JournalCorruptException;
-import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.session.Session;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -51,16 +50,6 @@ public final class ReplaySource implements AutoCloseable {
     private long positionSeen;
     private long writtenNs;
     private boolean isQuiet;
-
-    /** Creates a single gateway's source, which sends records once they are durable at the given level. */
-    public ReplaySource(
-            final Journal journal,
-            final Path directory,
-            final Durability durability,
-            final ErrorHandler errors,
-            final long nowNs) {
-        this(journal, directory, 0, ReplayBounds.of(journal, durability), errors, nowNs);
-    }
 
     /**
      * Creates a source without opening any file.

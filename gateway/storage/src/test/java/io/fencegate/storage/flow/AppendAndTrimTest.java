@@ -8,6 +8,7 @@ import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.RecordFlags;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.packed.AppendRecords;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
@@ -44,7 +45,7 @@ class AppendAndTrimTest {
     private final OffHeapFenceTable fences = new OffHeapFenceTable(64, 4096, PAYLOAD_LENGTH_MAX, 1);
     private final ListCounters counters = new ListCounters();
     private final ServingRules rules = new ServingRules(
-            new RulesContext(fences, Sealer.none(), recorder, recorder, true),
+            new RulesContext(fences, Sealer.none(), recorder, recorder, true, GatewayScope.DEFAULT),
             SessionLimits.DEFAULT,
             this::onResponse,
             counters);

@@ -59,7 +59,7 @@ class BoundSealsTest {
         try (OffHeapFenceTable fences = new OffHeapFenceTable(8, 1 << 10, 8, 1)) {
             fences.raiseFloor(FLOOR);
             final ServingRules rules = new ServingRules(
-                    new RulesContext(fences, sealer, recorder, recorder, false),
+                    new RulesContext(fences, sealer, recorder, recorder, false, GatewayScope.DEFAULT),
                     SessionLimits.DEFAULT,
                     (receiver, response, position) -> ResponseSink.Result.SENT,
                     counters);

@@ -9,6 +9,7 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.fence.FenceTable;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
@@ -559,7 +560,8 @@ class DutyCycleTest {
     }
 
     private void serve(final boolean isDurableOnceSynced) {
-        final RulesContext parts = new RulesContext(fences, Sealer.none(), recorder, recorder, isDurableOnceSynced);
+        final RulesContext parts =
+                new RulesContext(fences, Sealer.none(), recorder, recorder, isDurableOnceSynced, GatewayScope.DEFAULT);
         duty.setRules(new ServingRules(parts, LIMITS, this::onResponse, counters), nowNs);
     }
 

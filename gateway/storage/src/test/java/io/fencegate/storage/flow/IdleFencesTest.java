@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.fence.FenceTable;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.RecordRef;
@@ -214,7 +215,7 @@ class IdleFencesTest {
             fences.disown(handle, fences.owner(handle));
         }
         rules = new ServingRules(
-                new RulesContext(table, Sealer.none(), recorder, recorder, false),
+                new RulesContext(table, Sealer.none(), recorder, recorder, false, GatewayScope.DEFAULT),
                 SessionLimits.DEFAULT,
                 (receiver, response, position) -> ResponseSink.Result.SENT,
                 counters);

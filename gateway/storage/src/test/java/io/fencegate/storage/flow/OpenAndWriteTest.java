@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.fence.FenceTable;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.grant.PayloadCrc;
@@ -98,7 +99,8 @@ class OpenAndWriteTest {
     }
 
     private ServingRules rules(final boolean isSynced) {
-        final RulesContext context = new RulesContext(fences, Sealer.none(), recorder, recorder, isSynced);
+        final RulesContext context =
+                new RulesContext(fences, Sealer.none(), recorder, recorder, isSynced, GatewayScope.DEFAULT);
         return new ServingRules(context, SessionLimits.DEFAULT, this::onResponse, counters);
     }
 

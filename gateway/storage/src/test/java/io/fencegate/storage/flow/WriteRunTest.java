@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.WireTemplates;
 import io.fencegate.codecs.packed.AppendRecords;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.grant.PayloadCrc;
@@ -33,7 +34,7 @@ class WriteRunTest {
     private final OffHeapFenceTable fences = new OffHeapFenceTable(16, 1024, 8, 1);
     private final List<String> responses = new ArrayList<>();
     private final ServingRules rules = new ServingRules(
-            new RulesContext(fences, Sealer.none(), recorder, recorder, false),
+            new RulesContext(fences, Sealer.none(), recorder, recorder, false, GatewayScope.DEFAULT),
             LIMITS,
             this::onResponse,
             new ListCounters());

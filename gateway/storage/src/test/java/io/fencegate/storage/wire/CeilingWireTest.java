@@ -19,6 +19,7 @@ import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.StoredCeiling;
 import io.fencegate.journal.recovery.EntryView;
+import io.fencegate.storage.SchedulerMode;
 import io.fencegate.storage.Threading;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.testsupport.Await;
@@ -166,7 +167,13 @@ class CeilingWireTest {
         final AtomicBoolean isStanding = new AtomicBoolean();
         fixture.ceilingHeadroom = headroom;
         fixture.threading = new Threading(
-                Threading.SHARED.eventLoop(), () -> stalling(isStanding, busyCycles), Threading.SHARED.admission());
+                SchedulerMode.DEDICATED,
+                Threading.SHARED.sleepMaxNs(),
+                Threading.SHARED.eventLoop(),
+                () -> stalling(isStanding, busyCycles),
+                Threading.SHARED.admission(),
+                Thread::new,
+                false);
         isSyncStalled = true;
         fixture.launch();
         Await.until(isStanding::get);

@@ -10,6 +10,7 @@ import io.aeron.AeronCounters;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.fencegate.storage.SchedulerMode;
 import io.fencegate.storage.Threading;
 import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.storage.session.SessionLimits;
@@ -60,8 +61,14 @@ class DepartureTest {
     @Test
     void whoCameAndWentWhileTheGatewayStoodStillIsForgotten() {
         final AtomicBoolean standsStill = new AtomicBoolean();
-        fixture.threading =
-                new Threading(Threading.SHARED.eventLoop(), Threading.SHARED.sync(), () -> standing(standsStill));
+        fixture.threading = new Threading(
+                SchedulerMode.DEDICATED,
+                Threading.SHARED.sleepMaxNs(),
+                Threading.SHARED.eventLoop(),
+                Threading.SHARED.sync(),
+                () -> standing(standsStill),
+                Thread::new,
+                false);
         fixture.launch();
         standsStill.set(true);
         fixture.aeron.addExclusivePublication("aeron:ipc?term-length=64k", 2001).close();

@@ -11,7 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
+import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Verdict;
@@ -35,6 +37,7 @@ import io.fencegate.storage.flow.DutyCycle;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.replay.ReaderWakeUps;
 import io.fencegate.storage.replay.ReplayAgent;
+import io.fencegate.storage.replay.ReplayBounds;
 import io.fencegate.storage.replay.ReplaySource;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
@@ -218,8 +221,13 @@ class EventLoopByHandTest {
     void atDiskNoReplayTellsOfARecordBeforeItIsSynced() {
         leaveARecord("orders", "old");
         serve(Durability.DISK);
-        final ReplaySource source =
-                new ReplaySource(journal, fixture.journal(), Durability.DISK, errors::add, System.nanoTime());
+        final ReplaySource source = new ReplaySource(
+                journal,
+                fixture.journal(),
+                0,
+                ReplayBounds.of(journal, Durability.DISK),
+                errors::add,
+                System.nanoTime());
         replayAgent = new ReplayAgent(
                 source,
                 replays,
@@ -260,8 +268,13 @@ class EventLoopByHandTest {
     void aConnectionGetsOnePageOfAListInADutyCycle() {
         leaveARecord("orders", "old");
         serve(Durability.PROCESS);
-        final ReplaySource source =
-                new ReplaySource(journal, fixture.journal(), Durability.PROCESS, errors::add, System.nanoTime());
+        final ReplaySource source = new ReplaySource(
+                journal,
+                fixture.journal(),
+                0,
+                ReplayBounds.of(journal, Durability.PROCESS),
+                errors::add,
+                System.nanoTime());
         replayAgent = new ReplayAgent(source, replays, inquiry, older, counters, wakeUps(), SystemNanoClock.INSTANCE);
         try (FetchClient reader = new FetchClient(fixture.replaying(false))) {
             Await.until("a connection", () -> {
@@ -499,7 +512,13 @@ class EventLoopByHandTest {
     void aReplayEndsAtADurableRecordThatCannotBeRead() throws Exception {
         serve(Durability.PROCESS);
         replayAgent = new ReplayAgent(
-                new ReplaySource(journal, fixture.journal(), Durability.PROCESS, errors::add, System.nanoTime()),
+                new ReplaySource(
+                        journal,
+                        fixture.journal(),
+                        0,
+                        ReplayBounds.of(journal, Durability.PROCESS),
+                        errors::add,
+                        System.nanoTime()),
                 replays,
                 inquiry,
                 older,
@@ -530,7 +549,13 @@ class EventLoopByHandTest {
             serve(Durability.PROCESS);
             final long recoveryNs = 2 * fixture.limits.responseTimeoutNs();
             replayAgent = new ReplayAgent(
-                    new ReplaySource(journal, fixture.journal(), Durability.PROCESS, errors::add, System.nanoTime()),
+                    new ReplaySource(
+                            journal,
+                            fixture.journal(),
+                            0,
+                            ReplayBounds.of(journal, Durability.PROCESS),
+                            errors::add,
+                            System.nanoTime()),
                     replays,
                     inquiry,
                     older,
@@ -592,7 +617,8 @@ class EventLoopByHandTest {
         final AppendedPosition appended = new AppendedPosition();
         fenceSync = SyncAgent.ofFences(journal.fenceLog());
         recordSync = SyncAgent.ofRecords(journal, appended, counters::countSync);
-        line.serve(new Served(fences, Sealer.none(), journal, durability, appended, 1024));
+        line.serve(new Served(
+                fences, Sealer.none(), journal, durability, appended, 1024, GatewayScope.DEFAULT, TokenCeiling.none()));
     }
 
     private void sync() {

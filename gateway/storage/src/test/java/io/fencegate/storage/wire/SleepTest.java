@@ -85,11 +85,17 @@ class SleepTest {
 
     private Threading withoutAlarm(final Threading usual) {
         return new Threading(
-                usual.mode(), TimeUnit.DAYS.toNanos(1), usual.eventLoop(), usual.sync(), usual.admission(), work -> {
+                usual.mode(),
+                TimeUnit.DAYS.toNanos(1),
+                usual.eventLoop(),
+                usual.sync(),
+                usual.admission(),
+                work -> {
                     final Thread thread = new Thread(work);
                     threads.add(thread);
                     return thread;
-                });
+                },
+                false);
     }
 
     private void awaitSleep() {

@@ -3,6 +3,7 @@ package io.fencegate.storage.wire;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
+import io.fencegate.storage.SchedulerMode;
 import io.fencegate.storage.Threading;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
@@ -27,7 +28,13 @@ class StalledEventLoopTest {
         final AtomicBoolean isStalled = new AtomicBoolean();
         try (WireFixture fixture = new WireFixture(directory)) {
             fixture.threading = new Threading(
-                    () -> DepartureTest.standing(isStalled), Threading.SHARED.sync(), Threading.SHARED.admission());
+                    SchedulerMode.DEDICATED,
+                    Threading.SHARED.sleepMaxNs(),
+                    () -> DepartureTest.standing(isStalled),
+                    Threading.SHARED.sync(),
+                    Threading.SHARED.admission(),
+                    Thread::new,
+                    false);
             fixture.launch();
             final WireClient client = fixture.welcomed(1);
             final Path log = directory

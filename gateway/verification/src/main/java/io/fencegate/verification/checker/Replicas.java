@@ -3,7 +3,6 @@ package io.fencegate.verification.checker;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalVerifier;
-import io.fencegate.journal.LogicalHash;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +16,8 @@ public final class Replicas {
 
     /** Notes a journal that a fault is about to destroy, so that its rebuild cannot hide a divergence. */
     public void beforeDestroying(final String name, final Path journal) {
-        destroyed.put(name + " (loss " + (destroyed.size() + 1) + ")", LogicalHash.of(journal, 1, Long.MAX_VALUE));
+        destroyed.put(
+                name + " (loss " + (destroyed.size() + 1) + ")", JournalHash.ofLogical(journal, 1, Long.MAX_VALUE));
     }
 
     /** Returns the violations, unless the stopped members' journals are intact and equal, and continue each destroyed one. */
@@ -27,7 +27,7 @@ public final class Replicas {
         for (final Path journal : journals) {
             final JournalReport report = JournalVerifier.verify(journal);
             if (report.isIntact()) {
-                digests.put(journal, LogicalHash.of(journal, 1, Long.MAX_VALUE));
+                digests.put(journal, JournalHash.ofLogical(journal, 1, Long.MAX_VALUE));
             } else {
                 violations.add("an audit of " + journal + " finds a violation: "
                         + report.violation().getMessage());
@@ -37,7 +37,7 @@ public final class Replicas {
             violations.add("the journals differ: " + digests);
         }
         destroyed.forEach((name, digest) -> {
-            if (!digest.equals(LogicalHash.of(journals.getFirst(), 1, digest.positionLast()))) {
+            if (!digest.equals(JournalHash.ofLogical(journals.getFirst(), 1, digest.positionLast()))) {
                 violations.add("a journal was not a prefix of the final one: " + name + " " + digest);
             }
         });

@@ -2,6 +2,7 @@ package io.fencegate.storage.eventloop;
 
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.packed.AppendRecords;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.grant.Sealer;
@@ -39,7 +40,13 @@ public final class BatchFuzz {
                 (proxy, method, arguments) -> onJournal(method, arguments));
         try (OffHeapFenceTable fences = new OffHeapFenceTable(2, 256, PAYLOAD_LENGTH_MAX, 1)) {
             final ServingRules rules = new ServingRules(
-                    new RulesContext(fences, Sealer.none(), (Recorder) journal, (SyncProgress) journal, false),
+                    new RulesContext(
+                            fences,
+                            Sealer.none(),
+                            (Recorder) journal,
+                            (SyncProgress) journal,
+                            false,
+                            GatewayScope.DEFAULT),
                     LIMITS,
                     (session, response, position) -> ResponseSink.Result.SENT,
                     new Listener().as(EventLoopCounters.class));

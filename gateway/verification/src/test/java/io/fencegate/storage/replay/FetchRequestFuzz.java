@@ -91,8 +91,8 @@ public final class FetchRequestFuzz {
         final Journal journal = Journal.open(
                 new JournalConfig(directory, 1 << 20, 0, 64 << 10), new Listener().as(RecoveryHandler.class));
         fill(journal.appender());
-        final ReplaySource source =
-                new ReplaySource(journal, directory, Durability.PROCESS, LangUtil::rethrowUnchecked, 0);
+        final ReplaySource source = new ReplaySource(
+                journal, directory, 0, ReplayBounds.of(journal, Durability.PROCESS), LangUtil::rethrowUnchecked, 0);
         while (!source.isReadable() || source.index().position() < journal.position()) {
             source.doWork(0, true);
         }

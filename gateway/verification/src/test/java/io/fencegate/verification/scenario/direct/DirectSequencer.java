@@ -174,6 +174,8 @@ final class DirectSequencer {
     private LeaseMachineState nothing() {
         final TokenSequence tokens = new TokenSequence();
         return new LeaseMachineState(
-                new LogClock(), tokens, new LeaseTable(new LiveLimits(LeaseLimits.DEFAULT), tokens, answers, NOBODY));
+                new LogClock(),
+                tokens,
+                new LeaseTable(new LiveLimits(LeaseLimits.DEFAULT), tokens, answers, NOBODY, clientId -> true));
     }
 }

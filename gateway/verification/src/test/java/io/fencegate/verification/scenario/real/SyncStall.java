@@ -1,5 +1,6 @@
 package io.fencegate.verification.scenario.real;
 
+import io.fencegate.storage.SchedulerMode;
 import io.fencegate.storage.Threading;
 import io.fencegate.testsupport.Await;
 import org.agrona.concurrent.IdleStrategy;
@@ -12,7 +13,14 @@ final class SyncStall implements IdleStrategy {
 
     /** Threads of a gateway whose syncs can be stalled. */
     Threading threading() {
-        return new Threading(Threading.SHARED.eventLoop(), () -> this, Threading.SHARED.admission());
+        return new Threading(
+                SchedulerMode.DEDICATED,
+                Threading.SHARED.sleepMaxNs(),
+                Threading.SHARED.eventLoop(),
+                () -> this,
+                Threading.SHARED.admission(),
+                Thread::new,
+                false);
     }
 
     /** From its return on nothing is synced. */

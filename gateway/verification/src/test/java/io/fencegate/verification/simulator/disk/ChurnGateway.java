@@ -2,6 +2,7 @@ package io.fencegate.verification.simulator.disk;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Verdict;
@@ -31,7 +32,7 @@ final class ChurnGateway implements AutoCloseable, EventLoopCounters, DiskListen
     void start(final ResponseSink responses) {
         fences.raiseFloor(journal.start(0, new FenceRecovery(fences, "simulated", false, () -> {})));
         rules = new ServingRules(
-                new RulesContext(fences, Sealer.none(), journal, journal, isSynced),
+                new RulesContext(fences, Sealer.none(), journal, journal, isSynced, GatewayScope.DEFAULT),
                 SessionLimits.DEFAULT,
                 responses,
                 this);
