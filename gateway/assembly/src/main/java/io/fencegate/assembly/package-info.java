@@ -1,2 +1,2 @@
-/** Internal: starts the servers of one process, and stops them in reverse order. Begin at {@code Deployment}. */
+/** Internal: starts the servers of one process, and stops them in reverse order. Begin at {@code Host}. */
 package io.fencegate.assembly;

@@ -69,12 +69,12 @@ public final class EmbeddedFencegate implements AutoCloseable {
         try {
             servers = new EmbeddedDeployment(
                     directory, nodes, gateways, issuer, account == null ? CredentialBook.NONE : account.credentials());
-        } catch (final RuntimeException failure) {
+        } catch (final RuntimeException | Error failure) {
             FileTree.tryDelete(directory);
             throw failure;
         }
         try {
-            servers.start();
+
             route = routes == null ? null : routes.apply(clientConfig());
         } catch (final Throwable failure) {
             CloseHelper.quietClose(this);
@@ -121,7 +121,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
      * @return the running instance; close it
      */
     public static EmbeddedFencegate startExternal(final Issuer.Kind kind) {
-        return start(0, 1, new IssuerRule(Objects.requireNonNull(kind, "kind"), null));
+        return start(1, 1, new IssuerRule(Objects.requireNonNull(kind, "kind"), null));
     }
 
     private static EmbeddedFencegate start(final int nodes, final int gateways, final IssuerRule issuer) {
@@ -182,7 +182,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
 
     /** {@return the gateway's journal directory, or member 0's if it is replicated} */
     public Path journalDirectory() {
-        return servers.gateway().journalDirectory();
+        return servers.journalDirectory();
     }
 
     /**
@@ -199,7 +199,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
                 throw new IllegalStateException("Cannot expire the lease on " + name + ": nobody holds it.");
             }
             pendingFences.add(operator.revoke(name).grant());
-            if (servers.gateway().isRunning()) {
+            if (servers.isGatewayRunning()) {
                 raisePendingFences(operator);
             }
         }
@@ -228,7 +228,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
 
     /** Stops the gateway, or all its members, and keeps the journal. */
     public synchronized void stopGateway() {
-        deferInterrupt(servers.gateway()::stop);
+        deferInterrupt(servers::stopGateway);
     }
 
     /**
@@ -238,13 +238,13 @@ public final class EmbeddedFencegate implements AutoCloseable {
      */
     public synchronized void stopGatewayLeader() {
         checkOpen();
-        deferInterrupt(servers.gateway()::stopLeader);
+        deferInterrupt(servers::stopGatewayLeader);
     }
 
     /** Starts the gateway, or those of its members that are stopped, and waits until it is ready. */
     public synchronized void startGateway() {
         checkOpen();
-        startAndFence(servers.gateway()::start);
+        startAndFence(servers::startGateway);
     }
 
     /**
@@ -255,24 +255,24 @@ public final class EmbeddedFencegate implements AutoCloseable {
      */
     public synchronized void restartGateway(final long floor) {
         checkOpen();
-        startAndFence(() -> servers.gateway().restart(new Floor(floor)));
+        startAndFence(() -> servers.restartGateway(new Floor(floor)));
     }
 
     /** Stops all sequencer nodes and keeps their logs. */
     public synchronized void stopSequencer() {
-        deferInterrupt(servers.sequencer()::stop);
+        deferInterrupt(servers::stopSequencer);
     }
 
     /** Stops the sequencer's leader. The other nodes elect a new one if they are a majority. */
     public synchronized void stopSequencerLeader() {
         checkOpen();
-        deferInterrupt(servers.sequencer()::stopLeader);
+        deferInterrupt(servers::stopSequencerLeader);
     }
 
     /** Stops any running sequencer nodes, starts all of them, and waits for a leader. */
     public synchronized void restartSequencer() {
         checkOpen();
-        deferInterrupt(servers.sequencer()::restart);
+        deferInterrupt(servers::restartSequencer);
     }
 
     /**

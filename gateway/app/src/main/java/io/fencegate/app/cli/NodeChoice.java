@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -67,14 +66,6 @@ public final class NodeChoice {
                     indexOfHost(hostName(terminal), members.name(), configuration.get(members), terminal::printNotice));
         }
         return given.getAsInt();
-    }
-
-    /** Returns the node's address, or nothing if its index is out of range. It throws as {@link #index} does. */
-    public Optional<String> entry(
-            final Configuration configuration, final Setting<List<String>> members, final Terminal terminal) {
-        final int index = index(configuration, members, terminal);
-        final List<String> entries = configuration.get(members);
-        return index >= 0 && index < entries.size() ? Optional.of(entries.get(index)) : Optional.empty();
     }
 
     static int indexOfHost(

@@ -8,6 +8,8 @@ import io.fencegate.app.output.Terminal;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.threads.Pinning;
 import io.fencegate.tuning.Profile;
 import java.nio.file.Path;
@@ -84,7 +86,9 @@ public final class DemoCommand implements Callable<Integer> {
                 Settings.all(),
                 List.of(Settings.profile(System.getProperty("fencegate.profile", Profile.DEFAULT_NAME))));
         final int gateways = replicated ? ReplicatedScenario.MEMBERS : 1;
-        Pinning.of(configuration.with(Map.of(Settings.GATEWAY_NODES, Integer.toString(gateways)), "the demo"));
+        final Configuration servers =
+                configuration.with(Map.of(Settings.GATEWAY_NODES, Integer.toString(gateways)), "the demo");
+        Pinning.of(Plan.of(Preset.UP, servers, Path.of("")));
         final DemoReport report = new DemoReport(terminal, output.json());
         try (LocalDeployment deployment = LocalDeployment.open(keep, "fencegate-demo-")) {
             if (unfenced) {

@@ -11,12 +11,18 @@ import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.control.ProxyState;
+import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.driver.ProxyCountersFile;
+import io.fencegate.assembly.host.HostProxy;
 import io.fencegate.assembly.host.TcpPort;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
+import io.fencegate.assembly.plan.Role;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureText;
 import io.fencegate.client.ClientConfig;
+import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.login.Login;
 import io.fencegate.proxy.Proxy;
 import io.fencegate.proxy.ProxyConfig;
@@ -24,14 +30,11 @@ import io.fencegate.proxy.engine.ClientBackend;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.slf4j.event.Level;
 
@@ -42,18 +45,23 @@ import org.slf4j.event.Level;
  *
  * <p>Runs on the main thread.
  */
-public final class ProxyServer {
+public final class ProxyServer implements HostProxy {
     private static final String READY = "READY";
     private static final String STARTING = "STARTING";
     private static final String STOPPING = "STOPPING";
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /** How long the start waits for the servers, so that a health check right after it passes if they run. */
-    private static final long CONNECT_WAIT_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final Duration CONNECT_WAIT = Duration.ofSeconds(3);
 
+    private final Plan plan;
+    private final Components components;
     private final Configuration configuration;
     private final Login login;
+
+    /** Its faults must not stop the servers beside it, so it is launched again until its files and port can be used. */
     private final boolean isRestarted;
+
     private final ProxyThreads threads = new ProxyThreads(this::onFailure);
     private volatile Throwable failure;
     private volatile ProxyState state = ProxyState.USABLE;
@@ -70,13 +78,18 @@ public final class ProxyServer {
     private Map<Setting<?>, String> servers = Map.of();
     private String readiness = STARTING;
     private String lastWarning;
-    private boolean closesGradually = true;
+
     private boolean isDraining;
 
-    private ProxyServer(final Configuration configuration, final boolean isRestarted) {
-        this.isRestarted = isRestarted;
+    private ProxyServer(final Plan plan, final Components components) {
+        this.plan = plan;
+        this.components = components;
+        isRestarted = plan.preset() == Preset.SERVER;
+        configuration = isRestarted ? ProxySettings.withinFileLimit(plan.configuration()) : plan.configuration();
         ProxySettings.requireSequencerTokens(configuration);
-        this.configuration = configuration;
+        if (plan.runs(Role.GATEWAY)) {
+            ProxySettings.requireFitForOwnServers(configuration);
+        }
         config = ProxySettings.read(configuration, ProxySettings.port(configuration));
         // The operator's login is for check-ins, and is not passed on to the proxy's anonymous clients.
         final boolean isOperators = configuration
@@ -100,37 +113,19 @@ public final class ProxyServer {
     /**
      * Validates the settings, and starts nothing.
      *
-     * @return empty if {@code proxy.listen} is not set
+     * @return empty if the plan runs no proxy
      * @throws ConfigurationException if they are invalid
      */
-    public static Optional<ProxyServer> of(final Configuration configuration) {
-        return configuration.get(Settings.PROXY_LISTEN).isPresent()
-                ? Optional.of(new ProxyServer(configuration, false))
-                : Optional.empty();
+    public static Optional<HostProxy> of(final Plan plan, final Components components) {
+        return plan.runs(Role.PROXY) ? Optional.of(new ProxyServer(plan, components)) : Optional.empty();
     }
 
-    /**
-     * Like {@link #of}, for a proxy whose faults must not stop the servers in its process. It leaves them file
-     * descriptors, and is launched again until its TLS files and its port can be used.
-     */
-    public static Optional<ProxyServer> besideServers(final Configuration configuration) {
-        return configuration.get(Settings.PROXY_LISTEN).isPresent()
-                ? Optional.of(new ProxyServer(ProxySettings.withinFileLimit(configuration), true))
-                : Optional.empty();
-    }
-
-    /** Makes a stop close all connections at once, for a process with all servers. Its clients can move nowhere. */
-    public ProxyServer withoutGradualClose() {
-        closesGradually = false;
-        return this;
-    }
-
-    /**
-     * Finds out, before the launch, whether the TLS files and the port can be used, and logs what is in the way.
-     *
-     * @param ownHost the host's name in its cluster, by which clients know a proxy that listens on every address
-     */
-    public void check(final String ownHost) {
+    /** Checks the TLS files and the port, and logs what is in the way. */
+    @Override
+    public void check() {
+        // Clients know a proxy that listens on every address by the host's name in its cluster.
+        final String ownHost =
+                HostPort.parse("member", plan.ownAddresses().getFirst(), 0).host();
         try {
             config.checkTlsFiles();
             final boolean isWildcard = config.listen().getAddress().isAnyLocalAddress();
@@ -144,7 +139,7 @@ public final class ProxyServer {
         }
     }
 
-    /** Returns what the last check has found, or the last attempt to start. Any thread. */
+    @Override
     public ProxyState state() {
         return state;
     }
@@ -155,38 +150,39 @@ public final class ProxyServer {
      * @return the address, as {@code host:port} with the bound port
      * @throws ConfigurationException if a TLS file is unusable, or the address cannot be bound
      */
-    public String launch(final ProxyTarget target, final Path directory, final Components components) {
-        counters = ProxyCountersFile.create(configuration, directory, components);
+    @Override
+    public String launch(final ServerEndpoints own) {
+
+        final ProxyTarget target = new ProxyTarget(plan.withConfiguration(configuration), own, components);
+        counters = ProxyCountersFile.create(configuration, plan.directory(), components);
         components.<AutoCloseable>add(this::stop);
         if (isRestarted) {
             follow(target);
         } else {
-            start(awaitAddresses(target, directory, components));
+            start(awaitAddresses(target));
         }
-        final long startNs = System.nanoTime();
-        while (proxy != null && proxy.unreachableServer() != null && System.nanoTime() - startNs < CONNECT_WAIT_NS) {
-            LockSupport.parkNanos(POLL_NS);
-        }
+        components.await(() -> proxy == null || proxy.unreachableServer() == null, CONNECT_WAIT);
         publish();
         components.addTask(() -> follow(target));
         components.addTask(this::publish);
-        components.addDrain(this::moveClients);
+        // The clients of a whole deployment can move nowhere, so its stop closes all connections at once.
+        if (!plan.preset().isWholeDeployment()) {
+            components.addDrain(this::moveClients);
+        }
         return address();
     }
 
-    private Map<Setting<?>, String> awaitAddresses(
-            final ProxyTarget target, final Path directory, final Components components) {
+    private Map<Setting<?>, String> awaitAddresses(final ProxyTarget target) {
         Map<Setting<?>, String> addresses = target.current();
         if (addresses.isEmpty()) {
             ServerLog.writeLater(
                     Level.WARN,
-                    "the proxy waits for fencegate up: dir=" + directory
+                    "the proxy waits for fencegate up: dir=" + plan.directory()
                             + "; for other servers, set client.sequencer.endpoints and client.gateway.channel");
         }
         while (addresses.isEmpty()) {
             publish();
-            LockSupport.parkNanos(POLL_NS);
-            components.checkDuringStartUp();
+            components.pause(POLL_INTERVAL);
             addresses = target.current();
         }
         return addresses;
@@ -258,7 +254,7 @@ public final class ProxyServer {
     }
 
     private boolean moveClients() {
-        if (proxy == null || !closesGradually || proxy.moveClients(Duration.ofSeconds(1))) {
+        if (proxy == null || proxy.moveClients(Duration.ofSeconds(1))) {
             return true;
         }
         warn("the proxy closes its connections gradually; a second signal stops it at once");

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.slf4j.event.Level;
 
 /** Reads and validates the {@code proxy.*} settings. Thread-safe. */
-public final class ProxySettings {
+final class ProxySettings {
     /** File descriptors that a proxy leaves to the servers in its process. */
     private static final long FILES_OF_SERVERS = 2048;
 
@@ -47,15 +47,11 @@ public final class ProxySettings {
     }
 
     /**
-     * Checks that the servers of {@code up} can serve its proxy, if it has one.
+     * Checks that the servers of a host can serve its proxy.
      *
      * @throws ConfigurationException if they cannot
      */
-    public static void requireFitForUp(final Configuration configuration) {
-        if (configuration.get(Settings.PROXY_LISTEN).isEmpty()) {
-            return;
-        }
-        requireSequencerTokens(configuration);
+    static void requireFitForOwnServers(final Configuration configuration) {
         final boolean hasLogins =
                 configuration.get(Settings.SEQUENCER_CREDENTIALS_FILE).isPresent()
                         && configuration.get(Settings.GATEWAY_CREDENTIALS_FILE).isPresent();

@@ -9,6 +9,7 @@ import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.driver.DriverFiles;
 import io.fencegate.assembly.driver.Drivers;
+import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.process.Components;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,80 +23,50 @@ import java.util.function.Supplier;
  *
  * <p>Runs on the main thread.
  */
-public final class ProxyTarget {
+final class ProxyTarget {
     private static final List<Setting<?>> ADDRESSES = List.of(
             Settings.CLIENT_AERON_DIRECTORY,
             Settings.CLIENT_SEQUENCER_ENDPOINTS,
             Settings.CLIENT_GATEWAY_CHANNEL,
             Settings.TOKENS_ISSUER);
 
+    private final Plan plan;
+    private final Components components;
     private final Supplier<Map<String, String>> source;
 
-    private ProxyTarget(final Supplier<Map<String, String>> source) {
-        this.source = source;
-    }
-
-    /** Returns the servers of this process. */
-    public static ProxyTarget of(final ServerEndpoints endpoints) {
-        final Map<String, String> values = Map.copyOf(endpoints.values());
-        return new ProxyTarget(() -> values);
-    }
-
-    /** Returns servers that share no media driver with their clients, and launches one for the proxy. */
-    public static ProxyTarget withOwnDriver(
-            final ServerEndpoints endpoints,
-            final Configuration configuration,
-            final Path directory,
-            final Components components) {
-        final Map<String, String> values = Map.copyOf(endpoints.values());
-        return withOwnDriver(() -> values, configuration, directory, components);
-    }
-
-    private static ProxyTarget withOwnDriver(
-            final Supplier<Map<String, String>> servers,
-            final Configuration configuration,
-            final Path directory,
-            final Components components) {
-        final Map<String, String> own = new HashMap<>();
-        return new ProxyTarget(() -> {
-            final Map<String, String> values = new HashMap<>(servers.get());
-            if (!values.isEmpty()) {
-                values.computeIfAbsent(
-                        Settings.CLIENT_AERON_DIRECTORY.name(),
-                        name -> own.computeIfAbsent(
-                                name,
-                                same -> launchDriver(configuration, directory, components)
-                                        .toString()));
-            }
-            return values;
-        });
-    }
+    /** Null until the servers turn out to share no media driver with their clients. */
+    private String ownDriver;
 
     /**
-     * Returns the servers of the {@code client.*} settings, with an embedded media driver if they need one. Without such
-     * settings, it returns those of the data directory's {@code up} or {@code server}, whenever that runs.
+     * Takes the servers of this host. Without any, it takes those of the {@code client.*} settings, or else those of the
+     * data directory's {@code up} or {@code server}, whenever that runs.
      *
      * @throws ConfigurationException if the settings name only one of the two servers
      */
-    public static ProxyTarget find(
-            final Configuration configuration, final Path directory, final Components components) {
+    ProxyTarget(final Plan plan, final ServerEndpoints own, final Components components) {
+        this.plan = plan;
+        this.components = components;
+        final Configuration configuration = plan.configuration();
         final boolean hasSequencer =
                 !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty();
         final String gateway = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
-        if (!hasSequencer && gateway.isEmpty()) {
-            return withOwnDriver(
-                    () -> readEndpoints(DataDirectory.endpointsFile(directory)), configuration, directory, components);
-        }
-        if (!hasSequencer || gateway.isEmpty()) {
+        if (!own.values().isEmpty()) {
+            final Map<String, String> values = Map.copyOf(own.values());
+            source = () -> values;
+        } else if (!hasSequencer && gateway.isEmpty()) {
+            source = () -> readEndpoints(DataDirectory.endpointsFile(plan.directory()));
+        } else if (!hasSequencer || gateway.isEmpty()) {
             throw new ConfigurationException("the proxy needs a sequencer and a gateway: set both"
                     + " client.sequencer.endpoints and client.gateway.channel, or neither to use a local fencegate up");
+        } else {
+            final String driver = configuration
+                    .get(Settings.CLIENT_AERON_DIRECTORY)
+                    .map(Path::toString)
+                    .orElseGet(() -> gateway.startsWith("aeron:ipc")
+                            ? Drivers.directory(configuration, plan.directory()).toString()
+                            : ownDriver());
+            source = () -> Map.of(Settings.CLIENT_AERON_DIRECTORY.name(), driver);
         }
-        final Path driver = configuration
-                .get(Settings.CLIENT_AERON_DIRECTORY)
-                .orElseGet(() -> gateway.startsWith("aeron:ipc")
-                        ? Drivers.directory(configuration, directory)
-                        : launchDriver(configuration, directory, components));
-        return of(new ServerEndpoints().with(Settings.CLIENT_AERON_DIRECTORY, driver.toString()));
     }
 
     /** Returns the settings that complete the configuration now, or none while {@code up} does not run. */
@@ -107,15 +78,20 @@ public final class ProxyTarget {
                 addresses.put(setting, values.get(setting.name()));
             }
         }
+        if (!values.isEmpty()) {
+            addresses.computeIfAbsent(Settings.CLIENT_AERON_DIRECTORY, _ -> ownDriver());
+        }
         return addresses;
     }
 
-    private static Path launchDriver(
-            final Configuration configuration, final Path directory, final Components components) {
-        final Path driver = Path.of(
-                components.add(Drivers.launchForProxy(configuration, directory)).aeronDirectoryName());
-        DriverFiles.watchOwn(driver, components);
-        return driver;
+    private String ownDriver() {
+        if (ownDriver == null) {
+            ownDriver = components
+                    .add(Drivers.launchForProxy(plan.configuration(), plan.directory()))
+                    .aeronDirectoryName();
+            DriverFiles.watchOwn(Path.of(ownDriver), components);
+        }
+        return ownDriver;
     }
 
     private static Map<String, String> readEndpoints(final Path file) {

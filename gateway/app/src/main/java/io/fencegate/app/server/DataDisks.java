@@ -6,7 +6,11 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Role;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The free space that each kind of Raft node needs in a data directory. */
 final class DataDisks {
@@ -15,12 +19,21 @@ final class DataDisks {
 
     private DataDisks() {}
 
-    static DataDisk ofSequencer(final Path directory) {
-        return new DataDisk(DataDirectory.sequencer(directory), raftMin(), raftMin() + START_LENGTH);
+    /** Returns the disks of a host's nodes. A single gateway serves on a full disk. */
+    static List<DataDisk> of(final Plan plan) {
+        final List<DataDisk> disks = new ArrayList<>();
+        if (plan.runs(Role.GATEWAY) && plan.node().isPresent()) {
+            disks.add(
+                    ofMember(plan.configuration(), plan.directory(), plan.node().getAsInt()));
+        }
+        if (plan.runs(Role.SEQUENCER)) {
+            disks.add(new DataDisk(DataDirectory.sequencer(plan.directory()), raftMin(), raftMin() + START_LENGTH));
+        }
+        return disks;
     }
 
     /** A member stops when its journal's next segment would leave less than half of the disk reserve. */
-    static DataDisk ofMember(final Configuration configuration, final Path directory, final int node) {
+    private static DataDisk ofMember(final Configuration configuration, final Path directory, final int node) {
         final long journalMin =
                 configuration.get(Settings.JOURNAL_FREE_FLOOR) / 2 + configuration.get(Settings.JOURNAL_SEGMENT_LENGTH);
         return new DataDisk(

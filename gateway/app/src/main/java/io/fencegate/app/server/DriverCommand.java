@@ -1,12 +1,7 @@
 package io.fencegate.app.server;
 
 import io.fencegate.app.output.Terminal;
-import io.fencegate.assembly.Deployment;
-import io.fencegate.assembly.config.Configuration;
-import io.fencegate.assembly.directory.ServerEndpoints;
-import io.fencegate.assembly.process.Components;
-import java.nio.file.Path;
-import java.util.Map;
+import io.fencegate.assembly.plan.Preset;
 import picocli.CommandLine.Command;
 
 /** {@code fencegate driver}: runs an Aeron media driver. */
@@ -27,17 +22,6 @@ import picocli.CommandLine.Command;
         })
 public final class DriverCommand extends ServerCommand {
     public DriverCommand(final Terminal terminal) {
-        super(terminal, "driver");
-    }
-
-    @Override
-    protected Map<String, String> flags() {
-        return Map.of();
-    }
-
-    @Override
-    protected ServerEndpoints launch(
-            final Configuration configuration, final Path directory, final Components components) {
-        return new Deployment(configuration, directory, components).startDriver();
+        super(terminal, Preset.DRIVER);
     }
 }

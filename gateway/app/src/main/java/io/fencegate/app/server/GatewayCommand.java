@@ -1,16 +1,11 @@
 package io.fencegate.app.server;
 
 import io.fencegate.app.cli.NodeChoice;
-import io.fencegate.app.lifecycle.DataDisk;
 import io.fencegate.app.output.Terminal;
-import io.fencegate.assembly.Deployment;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.directory.ServerEndpoints;
-import io.fencegate.assembly.process.Components;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,40 +48,13 @@ public final class GatewayCommand extends ServerCommand {
     private CheckWaitOption checkWait;
 
     public GatewayCommand(final Terminal terminal) {
-        super(terminal, "gateway");
+        super(terminal, Preset.GATEWAY);
     }
 
     @Override
-    protected Map<String, String> flags() {
-        return Map.of();
-    }
-
-    @Override
-    protected List<String> ownAddresses(final Configuration configuration) {
-        return node == null
-                ? configuration.get(Settings.GATEWAY_UDP_REQUESTS).stream().toList()
-                : node.entry(configuration, Settings.GATEWAY_MEMBERS, terminal()).stream()
-                        .toList();
-    }
-
-    @Override
-    List<DataDisk> disks(final Configuration configuration, final Path directory) {
-        if (node == null) {
-            // A single gateway serves on a full disk.
-            return List.of();
-        }
-        final int index = node.index(configuration, Settings.GATEWAY_MEMBERS, terminal());
-        return List.of(DataDisks.ofMember(configuration, directory, index));
-    }
-
-    @Override
-    protected ServerEndpoints launch(
-            final Configuration configuration, final Path directory, final Components components) {
-        final Deployment deployment = new Deployment(configuration, directory, components);
-        if (node == null) {
-            return deployment.startGateway(floor.floor(configuration), checkWait.given());
-        }
-        final int index = node.index(configuration, Settings.GATEWAY_MEMBERS, terminal());
-        return deployment.startMember(index, floor.floor(configuration), checkWait.given());
+    protected Plan withOptions(final Plan plan) {
+        final Configuration configuration = plan.configuration();
+        final Plan single = plan.withFloor(floor.floor(configuration), false).withCheckWait(checkWait.given());
+        return node == null ? single : single.withNode(node.index(configuration, Settings.GATEWAY_MEMBERS, terminal()));
     }
 }

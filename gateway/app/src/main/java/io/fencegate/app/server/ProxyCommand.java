@@ -3,16 +3,12 @@ package io.fencegate.app.server;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.output.Terminal;
-import io.fencegate.app.proxy.ProxyServer;
-import io.fencegate.app.proxy.ProxyTarget;
-import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.directory.ServerEndpoints;
-import io.fencegate.assembly.process.Components;
-import io.fencegate.assembly.threads.Pinning;
-import java.nio.file.Path;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
+import io.fencegate.assembly.plan.Role;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -39,24 +35,20 @@ public final class ProxyCommand extends ServerCommand {
     private String listen;
 
     public ProxyCommand(final Terminal terminal) {
-        super(terminal, "proxy");
+        super(terminal, Preset.PROXY);
     }
 
     @Override
     protected Map<String, String> flags() {
-        return listen == null ? Map.of() : Map.of(Settings.PROXY_LISTEN.name(), listen);
+        return given(List.of(Settings.PROXY_LISTEN), listen);
     }
 
     @Override
-    protected ServerEndpoints launch(
-            final Configuration configuration, final Path directory, final Components components) {
-        final ProxyServer proxy = ProxyServer.of(configuration)
-                .orElseThrow(() -> new CommandException(
-                        ExitCode.USAGE, "the proxy has no address: pass --listen HOST:PORT, or set proxy.listen"));
-        final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
-        final String address =
-                proxy.launch(ProxyTarget.find(configuration, directory, components), directory, components);
-        pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::printNotice);
-        return new ServerEndpoints().with(Settings.PROXY_LISTEN, address);
+    protected Plan withOptions(final Plan plan) {
+        if (!plan.runs(Role.PROXY)) {
+            throw new CommandException(
+                    ExitCode.USAGE, "the proxy has no address: pass --listen HOST:PORT, or set proxy.listen");
+        }
+        return plan;
     }
 }

@@ -5,6 +5,8 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.ThreadsIdle;
+import io.fencegate.assembly.plan.Preset;
+import io.fencegate.assembly.plan.Role;
 import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.tuning.cpu.ControlGroup;
 import java.util.ArrayList;
@@ -40,26 +42,25 @@ final class ResourceLimits {
     /**
      * Returns warnings about limits that the server may run into.
      *
-     * @param role the name of the server's command
      * @param heapLength the JVM's maximum heap, in bytes
      * @throws CommandException USAGE if the memory limit is too small to start
      */
     static List<String> check(
-            final Configuration configuration, final String role, final ControlGroup group, final long heapLength) {
+            final Configuration configuration, final Preset preset, final ControlGroup group, final long heapLength) {
         final List<String> warnings = new ArrayList<>();
-        final boolean isUp = role.equals("up") || role.equals("server");
-        final boolean hasGateway = isUp || role.equals("gateway");
+        final boolean hasGateway = preset.has(Role.GATEWAY);
+        final boolean hasSequencer = preset.has(Role.SEQUENCER);
         final long tableLength = hasGateway
                 ? FENCE_LENGTH * configuration.get(Settings.FENCES_CAPACITY).orElse(0)
                         + configuration.get(Settings.FENCES_NAMES_LENGTH).orElse(0L)
                 : 0;
-        final long needed = (isUp ? UP_LENGTH : SERVER_LENGTH) + tableLength;
+        final long needed = (hasGateway && hasSequencer ? UP_LENGTH : SERVER_LENGTH) + tableLength;
         final long limit = group.memoryLimit().orElse(Long.MAX_VALUE);
         if (limit < needed) {
-            final String message =
-                    "the memory limit is too small: role=" + role + " limit=" + limit / MIB + "m needed=" + needed / MIB
-                            + "m; raise it (docker run --memory, resources.limits.memory, or MemoryMax=)"
-                            + (hasGateway ? ", or lower fences.capacity and fences.names.length" : "");
+            final String message = "the memory limit is too small: role=" + preset.command() + " limit=" + limit / MIB
+                    + "m needed=" + needed / MIB
+                    + "m; raise it (docker run --memory, resources.limits.memory, or MemoryMax=)"
+                    + (hasGateway ? ", or lower fences.capacity and fences.names.length" : "");
             if (limit < LIMIT_MIN + tableLength) {
                 throw new CommandException(ExitCode.USAGE, message);
             }
@@ -70,7 +71,7 @@ final class ResourceLimits {
                             + limit / MIB + "m heap=" + heapLength / MIB + "m; raise the limit, or lower -Xmx");
         }
         final boolean spins = hasGateway && configuration.get(Settings.THREADS_IDLE) == ThreadsIdle.SPIN
-                || (isUp || role.equals("sequencer")) && configuration.get(Settings.SEQUENCER_IDLE) == IdlePolicy.SPIN;
+                || hasSequencer && configuration.get(Settings.SEQUENCER_IDLE) == IdlePolicy.SPIN;
         final double quota = group.quota().orElse(Double.MAX_VALUE);
         if (spins && quota < SPINNING_QUOTA_MIN) {
             warnings.add(String.format(

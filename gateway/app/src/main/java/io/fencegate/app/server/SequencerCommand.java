@@ -1,19 +1,16 @@
 package io.fencegate.app.server;
 
 import io.fencegate.app.cli.NodeChoice;
-import io.fencegate.app.lifecycle.DataDisk;
 import io.fencegate.app.output.Terminal;
-import io.fencegate.assembly.Deployment;
 import io.fencegate.assembly.config.ClusterSize;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.directory.ServerEndpoints;
-import io.fencegate.assembly.process.Components;
-import io.fencegate.assembly.role.SequencerSize;
+import io.fencegate.assembly.directory.SequencerSize;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,7 +25,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Example, on the first of three machines:",
-            "  $ fencegate sequencer create --config fencegate.properties    # only once",
+            "  $ fencegate server create --config fencegate.properties    # only once",
             "  $ fencegate sequencer --node 0 --config fencegate.properties",
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, missing key,"
@@ -52,12 +49,12 @@ public final class SequencerCommand extends ServerCommand {
     private String nodes;
 
     public SequencerCommand(final Terminal terminal) {
-        super(terminal, "sequencer");
+        super(terminal, Preset.SEQUENCER);
     }
 
     @Override
     protected Map<String, String> flags() {
-        return nodes == null ? Map.of() : Map.of(Settings.SEQUENCER_NODES.name(), nodes);
+        return given(List.of(Settings.SEQUENCER_NODES), nodes);
     }
 
     @Override
@@ -66,24 +63,9 @@ public final class SequencerCommand extends ServerCommand {
     }
 
     @Override
-    protected List<String> ownAddresses(final Configuration configuration) {
+    protected Plan withOptions(final Plan plan) {
         return node == null
-                ? List.of()
-                : node.entry(configuration, Settings.SEQUENCER_MEMBERS, terminal()).stream()
-                        .toList();
-    }
-
-    @Override
-    List<DataDisk> disks(final Configuration configuration, final Path directory) {
-        return List.of(DataDisks.ofSequencer(directory));
-    }
-
-    @Override
-    protected ServerEndpoints launch(
-            final Configuration configuration, final Path directory, final Components components) {
-        final OptionalInt index = node == null
-                ? OptionalInt.empty()
-                : OptionalInt.of(node.index(configuration, Settings.SEQUENCER_MEMBERS, terminal()));
-        return new Deployment(configuration, directory, components).startSequencer(index);
+                ? plan
+                : plan.withNode(node.index(plan.configuration(), Settings.SEQUENCER_MEMBERS, terminal()));
     }
 }

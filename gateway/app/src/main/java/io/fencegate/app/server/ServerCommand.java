@@ -5,7 +5,6 @@ import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.lifecycle.DataDisk;
 import io.fencegate.app.lifecycle.DiskGuard;
 import io.fencegate.app.lifecycle.ProcessHalt;
 import io.fencegate.app.lifecycle.ShutdownSignal;
@@ -15,21 +14,30 @@ import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.ServerLog;
 import io.fencegate.app.output.Terminal;
+import io.fencegate.app.proxy.ProxyServer;
 import io.fencegate.app.stat.ProcessMetrics;
 import io.fencegate.app.stat.StatusPorts;
+import io.fencegate.assembly.Host;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.LogFormat;
+import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.ThreadsMode;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.ServerEndpoints;
+import io.fencegate.assembly.host.HostProxy;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.tuning.LinuxHost;
 import io.fencegate.tuning.cpu.ControlGroup;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.slf4j.event.Level;
 import picocli.CommandLine.Mixin;
@@ -37,8 +45,8 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The base of commands that run a server until Ctrl-C or SIGTERM. It launches the components in order, prints a READY
- * line with their endpoints on standard output, and closes them in reverse order.
+ * The base of commands that run a {@link Host} until Ctrl-C or SIGTERM. A subclass has only the options of its preset.
+ * This class starts the host, prints a READY line with its endpoints on standard output, tends it, and closes it.
  *
  * <p>Runs on the main thread.
  */
@@ -49,6 +57,7 @@ public abstract class ServerCommand implements Callable<Integer> {
     private static final long CHECK_INTERVAL_MS = 1000;
 
     private final Terminal terminal;
+    private final Preset preset;
     private final String role;
 
     @Mixin
@@ -60,22 +69,21 @@ public abstract class ServerCommand implements Callable<Integer> {
     @Option(names = "--attached", hidden = true, description = "Exit when standard input is closed.")
     private boolean attached;
 
-    /**
-     * Creates the command.
-     *
-     * @param role its name in the READY line and the log
-     */
-    protected ServerCommand(final Terminal terminal, final String role) {
+    private List<String> listedHosts;
+
+    protected ServerCommand(final Terminal terminal, final Preset preset) {
         this.terminal = terminal;
-        this.role = role;
+        this.preset = preset;
+        role = preset.command();
     }
 
     @Override
     public final Integer call() {
-        if (role.equals("server") || role.equals("gateway")) {
+        if (preset == Preset.SERVER || preset == Preset.GATEWAY) {
             options.allowMembers();
         }
         final Configuration given = options.read(terminal, List.of(), flags());
+        listedHosts = given.get(Settings.CLUSTER_MEMBERS);
         return options.run(terminal, output.json(), withDefaults(given, options.directory(terminal)), this::execute);
     }
 
@@ -84,12 +92,42 @@ public abstract class ServerCommand implements Callable<Integer> {
         return configuration;
     }
 
+    /** Returns the command's own flags, by setting name. */
+    protected Map<String, String> flags() {
+        return Map.of();
+    }
+
+    /** Adds the command's options that are no settings. */
+    protected Plan withOptions(final Plan plan) {
+        return plan;
+    }
+
+    /** Runs when the host has started, before the READY line. */
+    protected void onStarted(final Plan plan) {
+        // Only up has something to add.
+    }
+
+    protected final Terminal terminal() {
+        return terminal;
+    }
+
+    /** Returns the flags that were given. {@code values} has null for one that was not. */
+    static Map<String, String> given(final List<Setting<?>> settings, final String... values) {
+        final Map<String, String> flags = new HashMap<>();
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] != null) {
+                flags.put(settings.get(i).name(), values[i]);
+            }
+        }
+        return flags;
+    }
+
     private int execute(final Configuration configuration) {
         final LogFormat format = configuration.get(Settings.LOG_FORMAT);
         final ServerLog log = ServerLog.open(terminal.err(), format);
         try {
             ConfigurationOptions.warnAboutVariables(configuration, terminal);
-            run(configuration);
+            run(withOptions(Plan.of(preset, configuration, options.directory(terminal))));
             return ExitCode.DONE.code();
         } catch (final AssemblyException failed) {
             return logOrThrow(CommandException.of(failed), format);
@@ -109,20 +147,19 @@ public abstract class ServerCommand implements Callable<Integer> {
         return failed.exitCode().code();
     }
 
-    private void run(final Configuration configuration) {
+    private void run(final Plan plan) {
         try (ShutdownSignal shutdown = ShutdownSignal.install()) {
             if (attached) {
                 shutdown.requestAtEndOf(terminal.in());
             }
-            checkHost(configuration);
-            if (configuration.get(Settings.THREADS_MODE) == ThreadsMode.PINNED) {
+            checkMachine(plan);
+            if (plan.configuration().get(Settings.THREADS_MODE) == ThreadsMode.PINNED) {
                 // A member's event loop logs its changes of leadership, and must not start the thread that prints them.
                 AsyncOutput.keepThread();
             }
             final Components components = new Components(shutdown::isRequested, new TerminalListener(terminal));
             try {
-                beforeListening(configuration, components);
-                serve(shutdown, configuration, components);
+                serve(shutdown, plan, components);
             } catch (final Components.StoppedException ended) {
                 terminal.printNotice(role + " was stopped during start-up");
             }
@@ -130,92 +167,60 @@ public abstract class ServerCommand implements Callable<Integer> {
         ServerLog.writeLater(Level.INFO, role + " has stopped");
     }
 
-    private void checkHost(final Configuration configuration) {
+    private void checkMachine(final Plan plan) {
         // For a user without an entry in /etc/passwd, the JVM's home directory is "?".
-        if (!options.directory(terminal).isAbsolute()) {
+        if (!plan.directory().isAbsolute()) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "there is no default data directory, because this user has no home directory;"
                             + " pass --dir, or set XDG_STATE_HOME");
         }
         final ControlGroup group = new ControlGroup(new LinuxHost()::text);
-        ResourceLimits.check(configuration, role, group, Runtime.getRuntime().maxMemory())
+        ResourceLimits.check(
+                        plan.configuration(),
+                        preset,
+                        group,
+                        Runtime.getRuntime().maxMemory())
                 .forEach(warning -> ServerLog.writeLater(Level.WARN, warning));
     }
 
-    /**
-     * Launches the server's components and adds them to {@code components}.
-     *
-     * @param directory the data directory
-     * @return the client settings that reach the server
-     */
-    protected abstract ServerEndpoints launch(Configuration configuration, Path directory, Components components);
-
-    /** Returns the command's own flags, by setting name. */
-    protected abstract Map<String, String> flags();
-
-    protected final Terminal terminal() {
-        return terminal;
-    }
-
-    /** Returns the UDP addresses at which clients reach this process's servers, if the settings determine them. */
-    protected List<String> ownAddresses(final Configuration configuration) {
-        return List.of();
-    }
-
-    /** Returns fields of the status report that take the place of those from the settings. Any thread. */
-    Map<String, String> statusFields() {
-        return Map.of();
-    }
-
-    /** Returns the disks of this process's sequencer nodes and gateway members. */
-    List<DataDisk> disks(final Configuration configuration, final Path directory) {
-        return List.of();
-    }
-
-    /** Makes the checks, and waits for the addresses, that the ports for health and status need. */
-    protected void beforeListening(final Configuration configuration, final Components components) {
-        // Most commands have none.
-    }
-
-    private void serve(final ShutdownSignal shutdown, final Configuration configuration, final Components components) {
-        final DiskGuard disks = new DiskGuard(disks(configuration, options.directory(terminal)));
-        try (ProcessMetrics metrics =
-                        ProcessMetrics.start(configuration, options.directory(terminal), role, components);
-                StatusPorts status =
-                        new StatusPorts(configuration, metrics, ownAddresses(configuration), this::statusFields);
+    private void serve(final ShutdownSignal shutdown, final Plan plan, final Components components) {
+        final Configuration configuration = plan.configuration();
+        final Host host = new Host(plan, listedHosts, components);
+        final DiskGuard disks = new DiskGuard(DataDisks.of(plan));
+        try (ProcessMetrics metrics = ProcessMetrics.start(configuration, plan.directory(), role, components);
+                StatusPorts status = new StatusPorts(configuration, metrics, plan.ownAddresses(), host::statusFields);
                 components) {
-            DataDirectory.requireNoBackup(options.directory(terminal));
+            DataDirectory.requireNoBackup(plan.directory());
+            final Optional<HostProxy> proxy = ProxyServer.of(plan, components);
             components.add(ProcessHalt.explainWith(disks));
             metrics.reportFullDiskWhile(disks::isWaiting);
             disks.awaitSpace(
-                    pauseMs -> {
-                        shutdown.await(pauseMs);
-                        components.checkDuringStartUp();
-                    },
+                    pauseMs -> components.pause(Duration.ofMillis(pauseMs)),
                     notice -> ServerLog.writeLater(Level.WARN, notice));
-            final ServerEndpoints endpoints = disks.start(() -> launchWithProgress(configuration, components));
+            final ServerEndpoints endpoints = disks.start(() -> {
+                try (Progress _ = Progress.start(terminal, role + " is still starting")) {
+                    return host.start(proxy);
+                }
+            });
+            onStarted(plan);
             metrics.onStarted(endpoints);
             status.onStarted(endpoints);
             printReady(endpoints);
-            while (!components.isStopRequested() && !shutdown.await(CHECK_INTERVAL_MS)) {
-                components.runChecks();
-                components.runTasks();
-            }
-            ServerLog.writeLater(Level.INFO, role + " is stopping");
-            while (!components.drain()) {
-                shutdown.restartTimeout();
-                components.runChecks();
-            }
+            tend(shutdown, components);
         }
     }
 
-    private ServerEndpoints launchWithProgress(final Configuration configuration, final Components components) {
-        final Progress progress = Progress.start(terminal, role + " is still starting");
-        try {
-            return launch(configuration, options.directory(terminal), components);
-        } finally {
-            progress.close();
+    /** The run loop, and then the steps that precede the close. */
+    private void tend(final ShutdownSignal shutdown, final Components components) {
+        while (!components.isStopRequested() && !shutdown.await(CHECK_INTERVAL_MS)) {
+            components.runChecks();
+            components.runTasks();
+        }
+        ServerLog.writeLater(Level.INFO, role + " is stopping");
+        while (!components.drain()) {
+            shutdown.restartTimeout();
+            components.runChecks();
         }
     }
 

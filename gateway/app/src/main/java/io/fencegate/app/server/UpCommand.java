@@ -1,23 +1,17 @@
 package io.fencegate.app.server;
 
-import io.fencegate.app.lifecycle.DataDisk;
 import io.fencegate.app.output.Terminal;
-import io.fencegate.app.proxy.ProxyServer;
-import io.fencegate.app.proxy.ProxySettings;
-import io.fencegate.app.proxy.ProxyTarget;
-import io.fencegate.assembly.Deployment;
 import io.fencegate.assembly.config.ClusterSize;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.directory.ServerEndpoints;
-import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.directory.SequencerSize;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
+import io.fencegate.assembly.plan.Role;
 import io.fencegate.assembly.restore.RestoredUp;
-import io.fencegate.assembly.role.SequencerSize;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -72,22 +66,16 @@ public final class UpCommand extends ServerCommand {
     private boolean replaces;
 
     public UpCommand(final Terminal terminal) {
-        super(terminal, "up");
+        super(terminal, Preset.UP);
     }
 
     @Override
     protected Map<String, String> flags() {
-        final Map<String, String> flags = new HashMap<>();
-        if (nodes != null) {
-            flags.put(Settings.SEQUENCER_NODES.name(), nodes);
-        }
-        if (gateways != null) {
-            flags.put(Settings.GATEWAY_NODES.name(), gateways);
-        }
-        if (partitions != null) {
-            flags.put(Settings.GATEWAY_PARTITIONS.name(), partitions);
-        }
-        return flags;
+        return given(
+                List.of(Settings.SEQUENCER_NODES, Settings.GATEWAY_NODES, Settings.GATEWAY_PARTITIONS),
+                nodes,
+                gateways,
+                partitions);
     }
 
     @Override
@@ -97,25 +85,14 @@ public final class UpCommand extends ServerCommand {
     }
 
     @Override
-    List<DataDisk> disks(final Configuration configuration, final Path directory) {
-        return configuration.get(Settings.TOKENS_ISSUER).isExternal()
-                ? List.of()
-                : List.of(DataDisks.ofSequencer(directory));
+    protected Plan withOptions(final Plan plan) {
+        return plan.withFloor(floor.floor(plan.configuration(), replaces), replaces);
     }
 
     @Override
-    protected ServerEndpoints launch(
-            final Configuration configuration, final Path directory, final Components components) {
-        ProxySettings.requireFitForUp(configuration);
-        final Optional<Deployment.ProxyLauncher> proxy = ProxyServer.of(configuration)
-                .map(ProxyServer::withoutGradualClose)
-                .map(server -> servers -> server.launch(ProxyTarget.of(servers), directory, components));
-        final ServerEndpoints endpoints = new Deployment(configuration, directory, components)
-                .startAll(floor.floor(configuration, replaces), replaces, proxy);
-        final boolean isExternal = configuration.get(Settings.TOKENS_ISSUER).isExternal();
+    protected void onStarted(final Plan plan) {
         terminal()
-                .printNotice("up: dir=" + directory + "; in another terminal try: "
-                        + (isExternal ? "fencegate read orders" : "fencegate acquire orders"));
-        return endpoints;
+                .printNotice("up: dir=" + plan.directory() + "; in another terminal try: "
+                        + (plan.runs(Role.SEQUENCER) ? "fencegate acquire orders" : "fencegate read orders"));
     }
 }

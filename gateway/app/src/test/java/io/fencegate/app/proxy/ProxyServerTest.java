@@ -10,7 +10,11 @@ import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.control.ProxyState;
+import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.driver.ProxyCountersFile;
+import io.fencegate.assembly.host.HostProxy;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.client.connection.address.GatewayAddress;
 import io.fencegate.cluster.config.PortFinder;
@@ -42,9 +46,7 @@ class ProxyServerTest {
         final int port = PortFinder.inARow(HOST, 4);
         final Configuration configuration = configuration(port);
         try (Components components = new Components(() -> false, new TerminalListener(Terminal.ofProcess()))) {
-            ProxyServer.besideServers(configuration)
-                    .orElseThrow()
-                    .launch(ProxyTarget.find(configuration, directory, components), directory, components);
+            ofHost(configuration, directory, components).launch(new ServerEndpoints());
             try (Socket before = new Socket(HOST, port)) {
                 assertEquals("+PONG", ping(before));
 
@@ -69,8 +71,7 @@ class ProxyServerTest {
         final Configuration configuration = configuration(port);
         final List<Socket> crowd = new ArrayList<>();
         try (Components components = new Components(() -> false, new TerminalListener(Terminal.ofProcess()))) {
-            final ProxyServer server = ProxyServer.besideServers(configuration).orElseThrow();
-            server.launch(ProxyTarget.find(configuration, directory, components), directory, components);
+            ofHost(configuration, directory, components).launch(new ServerEndpoints());
             for (int i = 0; i < 300; i++) {
                 crowd.add(new Socket(HOST, port));
                 assertEquals("+PONG", ping(crowd.get(i)));
@@ -80,8 +81,10 @@ class ProxyServerTest {
             assertTrue(components.isDraining());
             assertEquals("STOPPING", ProxyCountersFile.read(directory, 0).get("READINESS"));
 
-            server.withoutGradualClose();
-            assertTrue(components.drain());
+            CloseHelper.closeAll(crowd);
+            while (!components.drain()) {
+                assertTrue(components.isDraining());
+            }
             assertFalse(components.isDraining());
         } finally {
             CloseHelper.closeAll(crowd);
@@ -91,16 +94,15 @@ class ProxyServerTest {
     @Test
     void aCheckFindsATakenPortUntilItIsFree() throws IOException {
         final int port = PortFinder.inARow(HOST, 4);
-        final ProxyServer server =
-                ProxyServer.besideServers(configuration(port)).orElseThrow();
+        final HostProxy server = unlaunched(configuration(port));
         try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getByName(HOST))) {
-            server.check(HOST);
+            server.check();
 
             final String obstacle = server.state().obstacle().orElseThrow();
             assertTrue(obstacle.contains("endpoint=" + HOST + ":" + taken.getLocalPort()), obstacle);
         }
 
-        server.check(HOST);
+        server.check();
 
         assertEquals(ProxyState.USABLE, server.state());
     }
@@ -110,9 +112,9 @@ class ProxyServerTest {
         final String missing = directory.resolve("missing").toString();
         final Configuration configuration = configuration(PortFinder.inARow(HOST, 4))
                 .with(Map.of(Settings.PROXY_TLS_CERTIFICATE, missing, Settings.PROXY_TLS_KEY, missing), "test");
-        final ProxyServer server = ProxyServer.besideServers(configuration).orElseThrow();
+        final HostProxy server = unlaunched(configuration);
 
-        server.check(HOST);
+        server.check();
 
         final String obstacle = server.state().obstacle().orElseThrow();
         assertTrue(obstacle.contains(missing), obstacle);
@@ -122,10 +124,28 @@ class ProxyServerTest {
         return Configuration.of(Settings.own(), List.of())
                 .with(
                         Map.of(
-                                Settings.PROXY_LISTEN, HOST + ":" + port,
-                                Settings.CLIENT_SEQUENCER_ENDPOINTS, "0=" + HOST + ":" + (port + 1),
-                                Settings.CLIENT_GATEWAY_CHANNEL, GatewayAddress.toChannel(HOST + ":" + (port + 2))),
+                                Settings.PROXY_LISTEN,
+                                HOST + ":" + port,
+                                Settings.SEQUENCER_MEMBERS,
+                                HOST + ":" + (port + 1),
+                                Settings.CLIENT_SEQUENCER_ENDPOINTS,
+                                "0=" + HOST + ":" + (port + 1),
+                                Settings.CLIENT_GATEWAY_CHANNEL,
+                                GatewayAddress.toChannel(HOST + ":" + (port + 2))),
                         "test");
+    }
+
+    private static HostProxy ofHost(
+            final Configuration configuration, final Path directory, final Components components) {
+        return ProxyServer.of(Plan.of(Preset.SERVER, configuration, directory).withNode(0), components)
+                .orElseThrow();
+    }
+
+    private static HostProxy unlaunched(final Configuration configuration) {
+        return ofHost(
+                configuration,
+                Path.of("unused"),
+                new Components(() -> false, new TerminalListener(Terminal.ofProcess())));
     }
 
     private static ThreadGroup groupOfProxy() {

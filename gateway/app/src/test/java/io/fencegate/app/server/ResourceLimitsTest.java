@@ -8,9 +8,11 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.Source;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.tuning.cpu.ControlGroup;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -68,7 +70,7 @@ class ResourceLimitsTest {
     private List<String> check(final String role, final long heapMib) {
         return ResourceLimits.check(
                 Configuration.of(Settings.all(), List.of(new Source("test", settings))),
-                role,
+                Preset.valueOf(role.toUpperCase(Locale.ROOT)),
                 new ControlGroup(path -> Optional.ofNullable(files.get(path))),
                 heapMib * MIB);
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Derives the settings of servers and clients from {@code cluster.members} and {@code cluster.secret.file}. A setting
@@ -74,6 +75,14 @@ public final class ClusterSettings {
     public static boolean isUnset(final Configuration configuration, final Setting<?> setting) {
         final String origin = configuration.origin(setting);
         return origin.equals(Configuration.DEFAULT_ORIGIN) || origin.startsWith("profile ");
+    }
+
+    /** Returns the setting from which another is derived, or else that one itself. */
+    static Setting<?> sourceOf(final Configuration configuration, final Setting<?> setting) {
+        return Stream.<Setting<?>>of(Settings.CLUSTER_MEMBERS, Settings.CLUSTER_SECRET_FILE)
+                .filter(source -> source.name().equals(configuration.origin(setting)))
+                .findFirst()
+                .orElse(setting);
     }
 
     /** Returns whether the clients' credentials file is derived from {@code cluster.secret.file}. */

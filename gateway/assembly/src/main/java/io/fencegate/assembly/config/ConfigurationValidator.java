@@ -59,10 +59,10 @@ public final class ConfigurationValidator {
         }
         final boolean isChosen = !configuration.origin(Settings.SEQUENCER_NODES).equals(Configuration.DEFAULT_ORIGIN);
         if (isChosen && configuration.get(Settings.SEQUENCER_NODES).count() != count) {
-            conflicts.add("sequencer.members lists " + count + " nodes, but "
+            conflicts.add(nameOf(configuration, Settings.SEQUENCER_MEMBERS) + " lists " + count + " nodes, but "
                     + describe(configuration, Settings.SEQUENCER_NODES) + "; remove sequencer.nodes");
         }
-        checkPorts("sequencer.members", members, PORTS_PER_MEMBER, conflicts);
+        checkPorts(nameOf(configuration, Settings.SEQUENCER_MEMBERS), members, PORTS_PER_MEMBER, conflicts);
     }
 
     private static void checkGatewayMembers(final Configuration configuration, final List<String> conflicts) {
@@ -71,20 +71,24 @@ public final class ConfigurationValidator {
         if (count == 0) {
             return;
         }
-        if (count != 3
-                && count != 5
-                && configuration.get(Settings.CLUSTER_MEMBERS).isEmpty()) {
+        final boolean isCluster = !configuration.get(Settings.CLUSTER_MEMBERS).isEmpty();
+        if (count != 3 && count != 5 && !isCluster) {
             conflicts.add("a replicated gateway must have 3 or 5 members: gateway.members lists " + count);
         }
-        if (!Settings.isReplicated(configuration)) {
+        if (!Settings.isReplicated(configuration) && isCluster) {
+            conflicts.add(describe(configuration, Settings.JOURNAL_DURABILITY) + " does not apply to "
+                    + describe(configuration, Settings.CLUSTER_MEMBERS)
+                    + ", whose hosts replicate and sync every write; remove journal.durability."
+                    + " For a gateway that is not replicated, run fencegate up");
+        } else if (!Settings.isReplicated(configuration)) {
             conflicts.add("gateway.members is set, but " + describe(configuration, Settings.JOURNAL_DURABILITY)
                     + "; set journal.durability=replicated, or remove gateway.members");
         }
         if (configuration.get(Settings.GATEWAY_NODES).map(ClusterSize::count).orElse(count) != count) {
-            conflicts.add("gateway.members lists " + count + " members, but "
+            conflicts.add(nameOf(configuration, Settings.GATEWAY_MEMBERS) + " lists " + count + " members, but "
                     + describe(configuration, Settings.GATEWAY_NODES) + "; remove gateway.nodes or --gateways");
         }
-        checkPorts("gateway.members", members, MemberConfig.PORTS, conflicts);
+        checkPorts(nameOf(configuration, Settings.GATEWAY_MEMBERS), members, MemberConfig.PORTS, conflicts);
     }
 
     private static void checkReplicated(final Configuration configuration, final List<String> conflicts) {
@@ -95,11 +99,12 @@ public final class ConfigurationValidator {
         final boolean isOther = !Settings.REPLICATED.equalsIgnoreCase(configuration.text(Settings.JOURNAL_DURABILITY));
         if (isChosen && isOther || configuration.get(Settings.GATEWAY_NODES).equals(Optional.of(ClusterSize.ONE))) {
             conflicts.add(describe(configuration, Settings.GATEWAY_NODES) + " contradicts "
-                    + describe(configuration, Settings.JOURNAL_DURABILITY)
+                    + describe(configuration, ClusterSettings.sourceOf(configuration, Settings.JOURNAL_DURABILITY))
                     + "; 3 or 5 gateways need replicated, and 1 needs process or disk");
         }
         if (configuration.get(Settings.GATEWAY_UDP_REQUESTS).isPresent()) {
-            conflicts.add("a replicated gateway takes its ports from gateway.members, but "
+            conflicts.add("a replicated gateway takes its ports from " + nameOf(configuration, Settings.GATEWAY_MEMBERS)
+                    + ", but "
                     + describe(configuration, Settings.GATEWAY_UDP_REQUESTS)
                     + "; remove gateway.udp.requests and gateway.udp.answers");
         }
@@ -125,9 +130,10 @@ public final class ConfigurationValidator {
     private static void checkIssuer(final Configuration configuration, final List<String> conflicts) {
         if (configuration.get(Settings.TOKENS_ISSUER).isExternal()
                 && configuration.get(Settings.SEAL_KEY_FILE).isPresent()) {
+            final Setting<?> given = ClusterSettings.sourceOf(configuration, Settings.SEAL_KEY_FILE);
             conflicts.add(describe(configuration, Settings.TOKENS_ISSUER) + " has no seals, but "
-                    + describe(configuration, Settings.SEAL_KEY_FILE)
-                    + "; remove seal.key.file, and restrict writers with gateway.credentials.file");
+                    + describe(configuration, given) + "; remove " + given.name()
+                    + ", and restrict writers with gateway.credentials.file");
         }
     }
 
@@ -156,6 +162,11 @@ public final class ConfigurationValidator {
 
     private static String describe(final Configuration configuration, final Setting<?> setting) {
         return setting.name() + "=" + configuration.text(setting) + " (" + configuration.origin(setting) + ")";
+    }
+
+    /** An error names the setting that the user has made, and not one that is derived from it. */
+    private static String nameOf(final Configuration configuration, final Setting<?> setting) {
+        return ClusterSettings.sourceOf(configuration, setting).name();
     }
 
     private static String host(final String endpoint) {

@@ -1,6 +1,5 @@
 package io.fencegate.assembly.directory;
 
-import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.codecs.internal.SyncedFile;
@@ -13,7 +12,7 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * Where {@code up} keeps its partitions, and the check that their number stays the same.
+ * Where {@code up} keeps its partitions.
  *
  * <pre>
  *   DIR/partition0/          laid out like the data directory of one gateway
@@ -61,33 +60,21 @@ public final class PartitionDirectories {
 
     /** Throws INVALID if a directory is partitioned, for commands that work on one gateway. */
     public static void requireOneGateway(final Path directory) {
-        requireNoSplit(directory);
-        final int count = countOf(directory);
-        if (count > 0) {
-            throw new AssemblyException(
-                    FailureKind.INVALID,
-                    "the directory holds " + count + " partitions: dir=" + directory + "; name one, such as "
-                            + of(directory, 0));
+        if (Files.exists(splitPlan(directory))) {
+            throw new AssemblyException(FailureKind.INVALID, unfinishedSplit(directory));
+        }
+        if (countOf(directory) > 0) {
+            throw new AssemblyException(FailureKind.INVALID, severalGateways(directory));
         }
     }
 
-    /** Throws INVALID if the directory was created with another number of partitions, or a split is unfinished. */
-    public static void requireCount(final Configuration configuration, final Path directory, final int count) {
-        requireNoSplit(directory);
-        final boolean hasOneGateway = DataDirectory.hadJournal(directory)
-                || Files.exists(DataDirectory.journalOf(configuration, directory))
-                || Files.exists(GatewayDirectory.member(directory, 0));
-        final int before = Math.max(countOf(directory), hasOneGateway ? 1 : 0);
-        if (before != 0 && before != count) {
-            throw new AssemblyException(
-                    FailureKind.INVALID,
-                    "this directory was created with a different number of partitions: dir=" + directory
-                            + " partitions=" + before + " asked=" + count + "; use --partitions " + before
-                            + " or another --dir"
-                            + (count % before == 0
-                                    ? ", or first run: fencegate journal split --partitions " + count
-                                    : ""));
-        }
+    static String severalGateways(final Path directory) {
+        return "the directory holds " + countOf(directory) + " partitions: dir=" + directory + "; name one, such as "
+                + of(directory, 0);
+    }
+
+    static String unfinishedSplit(final Path directory) {
+        return "a split is unfinished: dir=" + directory + "; run the same fencegate journal split again";
     }
 
     /** Records the number of partitions that {@code up} runs here. */
@@ -98,14 +85,6 @@ public final class PartitionDirectories {
     /** Returns the file that exists while a split has begun to retire the directory's journals. */
     public static Path splitPlan(final Path directory) {
         return directory.resolve("split.new").resolve("plan");
-    }
-
-    private static void requireNoSplit(final Path directory) {
-        if (Files.exists(splitPlan(directory))) {
-            throw new AssemblyException(
-                    FailureKind.INVALID,
-                    "a split is unfinished: dir=" + directory + "; run the same fencegate journal split again");
-        }
     }
 
     /** Throws INVALID if a directory is one of the partitions of {@code up}, which can only be split together. */

@@ -2,6 +2,7 @@ package io.fencegate.assembly.driver;
 
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.exceptions.ActiveDriverException;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
@@ -14,7 +15,9 @@ import io.fencegate.assembly.threads.DriverThreads;
 import io.fencegate.assembly.threads.PinnedThreads;
 import io.fencegate.assembly.threads.Processors;
 import io.fencegate.client.EmbeddedDriver;
+import io.fencegate.client.link.ClientDriverDirectories;
 import io.fencegate.cluster.ReceiveBuffers;
+import io.fencegate.cluster.driver.WakingDriver;
 import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.transport.driver.ClockStepGuard;
 import io.fencegate.transport.driver.DriverExecutor;
@@ -23,6 +26,7 @@ import io.fencegate.transport.driver.server.MemberSendEndpoint;
 import io.fencegate.transport.driver.server.ReservedPortBinder;
 import io.fencegate.transport.driver.server.ValidatingReceiveEndpoint;
 import io.fencegate.transport.heartbeat.Heartbeat;
+import io.fencegate.transport.wakeup.LocalDriver;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +37,8 @@ import java.util.Optional;
  * <p>Runs on the main thread.
  */
 public final class Drivers {
+    private static final int SMALL_TERM_LENGTH = 1 << 20;
+
     private Drivers() {}
 
     /**
@@ -92,6 +98,19 @@ public final class Drivers {
                     FailureKind.INVALID,
                     "another media driver is using the directory: aeronDirectory=" + aeronDirectory + "; stop it");
         }
+    }
+
+    /** Starts a small driver that keeps its files inside a data directory, and ignores Aeron's own settings for them. */
+    public static MediaDriver launchInside(final Path directory) {
+        final MediaDriver.Context context = ClientDriverDirectories.newContext(directory)
+                .aeronDirectoryName(directory.resolve("aeron").toString())
+                .threadingMode(ThreadingMode.SHARED)
+                .publicationTermBufferLength(SMALL_TERM_LENGTH)
+                .ipcTermBufferLength(SMALL_TERM_LENGTH)
+                .termBufferSparseFile(true);
+        ReservedPortBinder.install(context);
+        return MediaDriver.launch(WakingDriver.configure(
+                context.sharedThreadFactory(Thread::new), new LocalDriver(context.aeronDirectoryName())));
     }
 
     /**

@@ -2,8 +2,12 @@ package io.fencegate.assembly.embedded;
 
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.core.fence.IssuerRule;
+import io.fencegate.journal.Floor;
 import io.fencegate.storage.FenceLimits;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -13,8 +17,22 @@ public final class EmbeddedSettings {
 
     private EmbeddedSettings() {}
 
+    /** Returns the plan of servers that keep all files in a directory. Each start is told that no fence is lost. */
+    public static Plan plan(
+            final Path directory, final IssuerRule issuer, final int nodeCount, final int gatewayCount) {
+        final Configuration configuration = of(issuer)
+                .with(
+                        Map.of(
+                                Settings.MEMORY_DIRECTORY,
+                                        directory.toAbsolutePath().toString(),
+                                Settings.SEQUENCER_NODES, Integer.toString(nodeCount),
+                                Settings.GATEWAY_NODES, Integer.toString(gatewayCount)),
+                        ORIGIN);
+        return Plan.of(Preset.EMBEDDED, configuration, directory).withFloor(Floor.NOTHING_LOST, false);
+    }
+
     /** Returns the defaults, changed for servers that live for seconds on a machine that they share. */
-    public static Configuration of(final IssuerRule issuer) {
+    static Configuration of(final IssuerRule issuer) {
         return Configuration.of(Settings.own(), List.of())
                 .with(
                         Map.of(

@@ -3,26 +3,31 @@ package io.fencegate.assembly.embedded;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureKind;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 
 /**
- * Keeps the first fatal error of one embedded deployment, where a server process would halt. It ignores events.
+ * Keeps the fatal errors of one embedded deployment, where a server process would halt. It ignores events.
  *
  * <p>Thread-safe.
  */
 public final class ServerFailures implements AssemblyListener {
-    private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
-
     private final AtomicReference<IllegalStateException> first = new AtomicReference<>();
+    private volatile IllegalStateException recent;
 
     /** Returns the first failure, or null if there was none. */
     public IllegalStateException first() {
         return first.get();
+    }
+
+    /** Throws a failure since the last {@link #forgetRecent}, which ends a wait for the failed server. */
+    public void throwRecent() {
+        if (recent != null) {
+            throw new IllegalStateException(recent.getMessage(), recent.getCause());
+        }
+    }
+
+    public void forgetRecent() {
+        recent = null;
     }
 
     @Override
@@ -33,23 +38,9 @@ public final class ServerFailures implements AssemblyListener {
 
     @Override
     public void onFatalFailure(final FailureKind kind, final String where, final Throwable cause) {
-        onFailure("server has failed: " + where, cause);
-    }
-
-    void onFailure(final String what, final Throwable cause) {
-        first.compareAndSet(null, new IllegalStateException("The embedded " + what, cause));
-    }
-
-    /** Polls until there is a result. Returns empty after 60 s, or once a server has failed. */
-    <T> Optional<T> await(final Supplier<Optional<T>> poll) {
-        final long deadlineNs = System.nanoTime() + WAIT_NS;
-        while (first.get() == null && System.nanoTime() - deadlineNs < 0) {
-            final Optional<T> result = poll.get();
-            if (result.isPresent()) {
-                return result;
-            }
-            LockSupport.parkNanos(POLL_NS);
-        }
-        return Optional.empty();
+        final IllegalStateException failure =
+                new IllegalStateException("An embedded server has failed: " + where, cause);
+        first.compareAndSet(null, failure);
+        recent = failure;
     }
 }

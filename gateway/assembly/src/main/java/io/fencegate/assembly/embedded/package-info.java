@@ -1,2 +1,2 @@
-/** Internal: servers inside another program's JVM, which can be stopped and started one by one. */
+/** Internal: the settings and failures of servers inside another program's JVM. */
 package io.fencegate.assembly.embedded;

@@ -32,7 +32,7 @@ final class ControlHandler implements AutoCloseable {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final AtomicInteger stepsUnderWay = new AtomicInteger();
-    private final Host host;
+    private final ClusterHost host;
     private final ListFollower follower;
     private final ResizeFiles resize;
     private final Preflight preflight;
@@ -43,7 +43,7 @@ final class ControlHandler implements AutoCloseable {
     private boolean isWarm;
 
     ControlHandler(
-            final Host host,
+            final ClusterHost host,
             final ListFollower follower,
             final ResizeFiles resize,
             final Preflight preflight,

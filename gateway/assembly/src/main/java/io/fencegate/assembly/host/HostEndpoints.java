@@ -9,6 +9,7 @@ import io.fencegate.assembly.registry.SequencerRegistry;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.role.Gateways;
+import io.fencegate.assembly.role.MemberAddresses;
 import io.fencegate.replica.MemberConfig;
 import io.fencegate.transport.wakeup.SequencerDirectory;
 import java.io.IOException;
@@ -21,9 +22,7 @@ final class HostEndpoints {
     /** Returns the settings for clients on any host. */
     static ServerEndpoints overUdp(final Configuration configuration) {
         final String configured = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
-        final String channel = MemberConfig.clientChannel(configuration.get(Settings.GATEWAY_MEMBERS).stream()
-                .map(HostAddressBook::member)
-                .toList());
+        final String channel = MemberConfig.clientChannel(MemberAddresses.GATEWAY.listed(configuration));
         return new ServerEndpoints()
                 .with(Settings.CLIENT_SEQUENCER_ENDPOINTS, SequencerRegistry.endpointsOf(configuration))
                 .with(Settings.CLIENT_GATEWAY_CHANNEL, configured.isEmpty() ? channel : configured);

@@ -1,14 +1,16 @@
 package io.fencegate.assembly.host;
 
 import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.control.ControlClient;
 import io.fencegate.assembly.control.ControlServer;
 import io.fencegate.assembly.control.HostList;
 import io.fencegate.assembly.control.HostState;
-import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.ServerEndpoints;
+import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.restore.FloorReport;
 import io.fencegate.assembly.role.OwnAddress;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.assembly.secret.StoredSealing;
@@ -18,22 +20,20 @@ import io.fencegate.client.connection.address.GatewayAddress;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.transport.link.Sealing;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
- * What {@code fencegate server} runs: a sequencer node and a gateway member, a control port through which the cluster
- * changes its hosts, and a proxy if there is one. The proxy and the process outlive a resize.
+ * Keeps the {@link Servers} of {@code fencegate server} in step with the cluster's host list, which is changed through
+ * its control port. The process and its proxy outlive a resize.
  *
- * <p>Runs on the main thread, except for {@link #statusFields} and {@link #members}.
+ * <p>Runs on the main thread, except for {@link #statusFields}.
  */
 public final class HostServer {
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final int POLLS_PER_PROXY_CHECK = 20;
+    private static final Duration PROXY_CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /** A host that has left goes on showing clients the new list, for this many seconds after the new hosts serve. */
     private static final int LINGER_SECONDS = 3;
@@ -43,67 +43,63 @@ public final class HostServer {
     private final HostSetup setup;
     private final Components components;
     private final SealKey.Source keys;
+    private final FloorReport floor;
+    private final Optional<String> bindAddress;
     private Sealing sealing;
     private ControlClient client;
-    private volatile Host host;
+    private volatile ClusterHost host;
     private int secondsRemoved;
     private int secondsServed;
 
-    /** Starts nothing. The settings must name a seal key. */
-    public HostServer(final HostSetup setup, final Components components) {
-        this.setup = setup;
+    /** Starts nothing, and waits until this host's name resolves. */
+    public HostServer(final Plan plan, final List<String> listedHosts, final Components components) {
         this.components = components;
-        keys = SealKeyFile.configured(setup.configuration()).orElseThrow()::live;
+        setup = new HostSetup(plan, listedHosts, components.listener());
+        keys = SealKeyFile.configured(plan.configuration())
+                .orElseThrow(() -> new ConfigurationException("pass --secret with the cluster's secret file. For a new"
+                        + " cluster, create it once with: fencegate server secret FILE"))::live;
+        floor = new FloorReport(plan.directory());
+        bindAddress = OwnAddress.awaitOfNode(plan.configuration(), Settings.SEQUENCER_MEMBERS, setup.node(), components)
+                .get(Settings.BIND_ADDRESS);
     }
 
     /**
-     * Starts the host, and waits until it is ready. That includes waiting to be added to the cluster.
+     * Starts the servers, and waits until they are ready. That includes waiting to be added to the cluster.
      *
-     * @param proxy is checked during that wait, so that a resize can refuse this host, and started after it
+     * @param proxy is checked during that wait, so that a resize can refuse this host
      * @return the client settings that reach the cluster
      */
-    public ServerEndpoints start(final Optional<HostProxy> proxy) {
-        // 1. Lock the data directory, validate the cores, and find this host's place.
-        components.add(DataDirectory.lock(setup.directory(), "server"));
-        sealing = StoredSealing.open(setup.configuration(), setup.directory(), Role.SEQUENCER);
-        client = new ControlClient(keys, sealing);
-        final Optional<Pinning> pinning = Pinning.ofMember(setup.configuration(), setup.node());
-        host = components.add(new Host(setup, pinning, proxy, components));
+    public ServerEndpoints start(final Optional<Pinning> pinning, final Optional<HostProxy> proxy) {
+        // 1. Compare this host with the others, and find its place.
+        HostChecks.run(setup, components);
+ sealing = StoredSealing.open(setup.configuration(), setup.directory(), Role.SEQUENCER);
+ client = new ControlClient(keys, sealing);
+        host = components.add(new ClusterHost(setup, pinning, proxy, components));
         requireMember();
         proxy.ifPresent(HostProxy::check);
-
         // 2. Start the servers, once the other hosts do not show that this one must wait.
         if (setup.canChange()) {
             followChanges();
         } else {
             host.run();
         }
-        awaitServers(proxy);
+        while (!components.await(this::hasStarted, PROXY_CHECK_INTERVAL)) {
+            proxy.ifPresent(HostProxy::check);
+        }
         components.addTask(this::stopIfRemoved);
         new HostFiles(setup.directory()).onStarted(host.slot());
-
-        // 3. Start the proxy, and place the threads.
-        final ServerEndpoints endpoints =
-                HostEndpoints.overUdp(setup.configurationOf(host.slot().list()));
-        final Optional<String> listen = proxy.map(own -> own.launch(endpoints));
-        pinning.map(Pinning::apply).ifPresent(setup.listener()::onNotice);
-        listen.ifPresent(address -> endpoints.with(Settings.PROXY_LISTEN, address));
-        return endpoints;
+        return HostEndpoints.overUdp(setup.configurationOf(host.slot().list()));
     }
 
-    /** Returns the current hosts. */
-    public List<String> members() {
-        return (host == null ? setup.givenSlot() : host.slot()).list().members();
-    }
-
-    /** Returns the fields of the status report from which clients learn the current hosts. */
+    /** Returns the fields of the status report from which others learn the token floor and the current hosts. */
     public Map<String, String> statusFields() {
+        final Map<String, String> fields = new HashMap<>();
+        floor.putInto(fields);
         if (host == null || !setup.canChange()) {
-            return Map.of();
+            return fields;
         }
         final HostState state = host.state();
         final HostList list = state.list();
-        final Map<String, String> fields = new HashMap<>();
         if (list.order() > 0) {
             final Configuration current = setup.configurationOf(list);
             fields.put("sequencer", list.membersText());
@@ -119,15 +115,9 @@ public final class HostServer {
         return fields;
     }
 
-    private void awaitServers(final Optional<HostProxy> proxy) {
-        for (long poll = 1; host.nodes().filter(HostNodes::isStarted).isEmpty(); poll++) {
-            requireMember();
-            components.checkDuringStartUp();
-            if (poll % POLLS_PER_PROXY_CHECK == 0) {
-                proxy.ifPresent(HostProxy::check);
-            }
-            LockSupport.parkNanos(POLL_NS);
-        }
+    private boolean hasStarted() {
+        requireMember();
+        return host.nodes().filter(HostNodes::isStarted).isPresent();
     }
 
     private void followChanges() {
@@ -138,15 +128,8 @@ public final class HostServer {
         final ControlHandler handler =
                 components.add(new ControlHandler(host, follower, resize, new Preflight(setup, client), copy));
         final HostPort own = HostPort.parse("member", host.slot().address(), 0);
-        final Configuration bound =
-                OwnAddress.awaitOfNode(setup.configuration(), Settings.SEQUENCER_MEMBERS, setup.node(), components);
-        components.add(new ControlServer(
-                bound.get(Settings.BIND_ADDRESS).orElse(own.host()),
-                own.port(),
-                keys,
-                sealing,
-                handler::handle,
-                setup.listener()));
+        components.add(
+                new ControlServer(bindAddress.orElse(own.host()), own.port(), keys, sealing, handler::handle, setup.listener()));
         components
                 .add(new HostWatch(setup, host, follower, client, handler::idleNs))
                 .start();

@@ -37,7 +37,7 @@ final class HostWatch implements AutoCloseable {
     private static final long TAKE_OVER_NS = TimeUnit.SECONDS.toNanos(4);
 
     private final HostSetup setup;
-    private final Host host;
+    private final ClusterHost host;
     private final ListFollower follower;
     private final ResizeFiles resize;
     private final ControlClient client;
@@ -50,7 +50,7 @@ final class HostWatch implements AutoCloseable {
     /** {@code idleNs} returns the time since a command last had this host take a step. */
     HostWatch(
             final HostSetup setup,
-            final Host host,
+            final ClusterHost host,
             final ListFollower follower,
             final ControlClient client,
             final LongSupplier idleNs) {

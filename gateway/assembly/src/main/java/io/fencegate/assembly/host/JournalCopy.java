@@ -4,6 +4,7 @@ import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.FailureText;
+import io.fencegate.assembly.role.MemberAddresses;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.transfer.JournalMirror;
@@ -102,7 +103,7 @@ final class JournalCopy implements AutoCloseable {
         JournalMirror current = mirror;
         if (current == null || !host.equals(donor)) {
             close();
-            final MemberAddress member = HostAddressBook.member(ClusterSettings.gatewayOf(host));
+            final MemberAddress member = MemberAddresses.GATEWAY.parse(ClusterSettings.gatewayOf(host));
             current = new JournalMirror(
                     resize.nextJournal(),
                     InetSocketAddress.createUnresolved(member.host(), member.archivePort()),

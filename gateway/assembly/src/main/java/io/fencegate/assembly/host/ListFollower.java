@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  * <p>Thread-safe.
  */
 final class ListFollower {
-    private final Host host;
+    private final ClusterHost host;
     private final ResizeFiles resize;
     private final ControlClient client;
     private String reported = "";
@@ -35,7 +35,7 @@ final class ListFollower {
     private volatile List<String> hostsToAsk = List.of();
     private volatile boolean isAwaitingResize;
 
-    ListFollower(final Host host, final ResizeFiles resize, final ControlClient client) {
+    ListFollower(final ClusterHost host, final ResizeFiles resize, final ControlClient client) {
         this.host = host;
         this.resize = resize;
         this.client = client;

@@ -8,10 +8,13 @@ import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.control.Message;
 import io.fencegate.assembly.control.Request;
 import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.LayoutCheck;
 import io.fencegate.assembly.driver.SharedMemory;
+import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.role.GatewayMembers;
+import io.fencegate.assembly.role.MemberAddresses;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.cluster.config.MemberAddress;
 import java.io.IOException;
@@ -54,14 +57,17 @@ final class Preflight {
         final SharedMemory memory = SharedMemory.of(configuration);
         SharedMemory.require(List.of(memory.deployedNode(DataDirectory.sequencer(setup.directory()), plan.node())));
         SharedMemory.requireForMembers(List.of(memory.gatewayMember(setup.directory(), plan.node())));
-        GatewayMembers.one(configuration, setup.directory(), setup.listener(), plan.node());
+        LayoutCheck.require(setup.planOf(plan));
+        // Its constructor validates the settings and the ports.
+        new GatewayMembers(setup.planOf(plan), new Components(() -> false, setup.listener()));
         final String bindHost = configuration
                 .get(Settings.BIND_ADDRESS)
                 .orElse(HostPort.parse("member", plan.address(), 0).host());
         final List<DatagramSocket> sockets = new ArrayList<>();
         try {
-            final MemberAddress member = HostAddressBook.member(ClusterSettings.gatewayOf(plan.address()));
-            bind(bindHost, HostAddressBook.node(plan.address()).ingressPort()).close();
+            final MemberAddress member = MemberAddresses.GATEWAY.parse(ClusterSettings.gatewayOf(plan.address()));
+            bind(bindHost, MemberAddresses.SEQUENCER.parse(plan.address()).ingressPort())
+                    .close();
             bind(bindHost, member.ingressPort()).close();
             bind(bindHost, member.ingressPort() + 1).close();
             TcpPort.requireFree(new InetSocketAddress(bindHost, member.archivePort()));
@@ -151,8 +157,8 @@ final class Preflight {
     }
 
     private static List<Integer> raftPortsOf(final String host) {
-        final MemberAddress member = HostAddressBook.member(ClusterSettings.gatewayOf(host));
-        return Stream.of(HostAddressBook.node(host), member)
+        final MemberAddress member = MemberAddresses.GATEWAY.parse(ClusterSettings.gatewayOf(host));
+        return Stream.of(MemberAddresses.SEQUENCER.parse(host), member)
                 .flatMap(own -> Stream.of(own.consensusPort(), own.logPort(), own.catchupPort(), own.archivePort()))
                 .toList();
     }

@@ -1,2 +1,2 @@
-/** Internal: one host of a cluster, and how it follows changes of the host list. */
+/** Internal: the servers of one host, and how they follow changes of a cluster's host list. */
 package io.fencegate.assembly.host;

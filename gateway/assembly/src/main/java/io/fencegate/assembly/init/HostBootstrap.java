@@ -3,17 +3,19 @@ package io.fencegate.assembly.init;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
-import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.report.AssemblyException;
+import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.restore.RestoreRequest;
 import io.fencegate.assembly.role.Creation;
 import io.fencegate.assembly.role.Sequencers;
+import io.fencegate.assembly.start.BootstrapFacts;
+import io.fencegate.assembly.start.BootstrapFacts.Kind;
+import io.fencegate.assembly.start.StartRules;
 import io.fencegate.cluster.LateAdvice;
 import io.fencegate.cluster.membership.DirectoryState;
 import io.fencegate.cluster.membership.Membership;
-import io.fencegate.sequencer.SequencerNode;
 import io.fencegate.sequencer.bootstrap.BootstrapPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +73,7 @@ public final class HostBootstrap implements BootstrapPolicy {
                     FailureKind.REFUSED,
                     "this host already belongs to a cluster: dir=" + directory + "; a cluster is created only once");
         }
-        if (lacksGrantDelay()) {
+        if (decide() == BootstrapFacts.Decision.REFUSE_LOG_LOST) {
             throw new AssemblyException(FailureKind.REFUSED, "this host " + NO_LOG + REBUILD_ADVICE);
         }
         creation.request();
@@ -86,21 +88,26 @@ public final class HostBootstrap implements BootstrapPolicy {
 
     /** Returns why no new sequencer may form now, as the end of a sentence about the node, or an empty string. */
     public String obstacle() {
-        if (ownDelayMs != NO_RESTORE) {
-            return "";
-        }
-        if (delayOfAllMs >= 0) {
-            return hasServed() || creation.isRequested()
-                    ? "keeps the restored cluster from forming, because this host has data or was declared new: stop"
-                            + " it, move " + directory + " away, and start it again"
-                    : "";
-        }
-        if (lacksGrantDelay()) {
-            return wait.appendTo(NO_LOG, REBUILD_ADVICE);
-        }
-        if (node != 0 || creation.isRequested()) {
-            return "";
-        }
+        return switch (decide()) {
+            case ALLOW -> "";
+            case REFUSE_DATA_BESIDE_RESTORE ->
+                "keeps the restored cluster from forming, because this host has data or was declared new: stop"
+                        + " it, move " + directory + " away, and start it again";
+            case REFUSE_LOG_LOST -> wait.appendTo(NO_LOG, REBUILD_ADVICE);
+            case REFUSE_NOT_CREATED -> notCreated();
+        };
+    }
+
+    private BootstrapFacts.Decision decide() {
+        final Kind kind = ownDelayMs != NO_RESTORE
+                ? Kind.RESTORED_HOST
+                : delayOfAllMs >= 0 ? Kind.BESIDE_RESTORED_HOST : Kind.HOST;
+        final boolean hasGrantDelay = configuration.get(Settings.SEQUENCER_GRANT_DELAY) > 0;
+        return StartRules.decide(
+                new BootstrapFacts(kind, node == 0, creation.isRequested(), hasGrantDelay, hasServed()));
+    }
+
+    private String notCreated() {
         return configuration.get(Settings.SEQUENCER_MEMBERS).size() == 1
                 ? "has no data: dir=" + directory
                         + ". If it has served before, mount its volume, or run fencegate server"
@@ -133,14 +140,12 @@ public final class HostBootstrap implements BootstrapPolicy {
     }
 
     /** If this host was restored, waits for the new sequencer, and gives it the rules and the token floor. */
-    public void finishRestore(final SequencerNode sequencer, final Components components) {
+    public void finishRestore(final Sequencers sequencer, final AssemblyListener listener) {
         if (restore.exists()) {
-            components
-                    .listener()
-                    .onNotice("this host was restored; the cluster forms once all others run with empty directories");
-            Sequencers.awaitReady(sequencer, configuration, components);
+            listener.onNotice("this host was restored; the cluster forms once all others run with empty directories");
+            sequencer.awaitReady();
             try {
-                restore.complete(sequencer.counters().isRestoring(), components.listener());
+                restore.complete(sequencer.node().orElseThrow().counters().isRestoring(), listener);
             } catch (final AssemblyException refused) {
                 throw StartChecks.atStart(refused);
             }
@@ -161,11 +166,6 @@ public final class HostBootstrap implements BootstrapPolicy {
 
     private boolean hasServed() {
         return DataDirectory.hadJournal(directory) || Files.exists(site().journal());
-    }
-
-    /** Holders of the lost sequencer may still work, so a new one must not grant their locks at once. */
-    private boolean lacksGrantDelay() {
-        return hasServed() && configuration.get(Settings.SEQUENCER_GRANT_DELAY) == 0;
     }
 
     private Site site() {

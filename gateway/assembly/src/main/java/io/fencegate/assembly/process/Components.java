@@ -3,14 +3,18 @@ package io.fencegate.assembly.process;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.core.login.RuleRelay;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /**
@@ -28,6 +32,8 @@ public final class Components implements AutoCloseable {
             super("stopped during start-up", null, false, false);
         }
     }
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final Deque<AutoCloseable> launched = new ArrayDeque<>();
     private final List<Runnable> checks = new CopyOnWriteArrayList<>();
@@ -172,6 +178,29 @@ public final class Components implements AutoCloseable {
             throw new StoppedException();
         }
         runChecks();
+    }
+
+    /** Sleeps during start-up, and then throws as {@link #checkDuringStartUp} does. */
+    public void pause(final Duration duration) {
+        LockSupport.parkNanos(duration.toNanos());
+        checkDuringStartUp();
+    }
+
+    /** Polls during start-up until there is a result, or returns empty after the timeout. Throws as {@link #pause}. */
+    public <T> Optional<T> find(final Supplier<Optional<T>> poll, final Duration timeout) {
+        final long startNs = System.nanoTime();
+        Optional<T> result = poll.get();
+        while (result.isEmpty() && System.nanoTime() - startNs < timeout.toNanos()) {
+            pause(POLL_INTERVAL);
+            result = poll.get();
+        }
+        return result;
+    }
+
+    /** Like {@link #find}, and returns whether the condition has held. */
+    public boolean await(final BooleanSupplier condition, final Duration timeout) {
+        return find(() -> Optional.of(condition).filter(BooleanSupplier::getAsBoolean), timeout)
+                .isPresent();
     }
 
     @Override

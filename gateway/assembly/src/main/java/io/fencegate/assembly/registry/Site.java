@@ -4,7 +4,9 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;
-import io.fencegate.assembly.directory.PartitionDirectories;
+import io.fencegate.assembly.directory.LayoutCheck;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.core.checkin.CheckInRules;
@@ -63,20 +65,15 @@ public record Site(Configuration configuration, Path directory, OptionalInt node
      * @throws AssemblyException INVALID if they do not fit
      */
     public Site requireValid() {
-        DataDirectory.requireNoBackup(directory);
-        PartitionDirectories.requireOneGateway(directory);
-        if (node.isEmpty()) {
-            if (Settings.isReplicated(configuration)) {
-                throw usage("each member of a replicated gateway is prepared on its own; pass --node I");
-            }
-            GatewayDirectory.requireSingle(directory);
-            return this;
+        if (node.isEmpty() && Settings.isReplicated(configuration)) {
+            throw usage("each member of a replicated gateway is prepared on its own; pass --node I");
         }
-        if (node.getAsInt() < 0 || node.getAsInt() >= members().size()) {
-            throw usage("no such member: --node " + node.getAsInt() + " members="
+        if (node.isPresent() && (member() < 0 || member() >= members().size())) {
+            throw usage("no such member: --node " + member() + " members="
                     + members().size() + "; members are numbered from 0 in the order of gateway.members");
         }
-        GatewayDirectory.requireMember(configuration, directory, node.getAsInt());
+        final Plan plan = Plan.of(Preset.GATEWAY, configuration, directory);
+        LayoutCheck.require(isMember() ? plan.withNode(member()) : plan);
         return this;
     }
 

@@ -4,7 +4,10 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.directory.LayoutCheck;
 import io.fencegate.assembly.directory.PartitionDirectories;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.registry.NewFloor;
 import io.fencegate.assembly.registry.Site;
@@ -96,7 +99,7 @@ public final class Restore {
     }
 
     private Result fillSingle(final Path given) throws IOException {
-        GatewayDirectory.requireSingle(directory);
+        LayoutCheck.require(Plan.of(Preset.GATEWAY, configuration, directory));
         final RestoreSource source = RestoreSource.of(given, site, listener::onNotice);
         if (!source.isBackup()) {
             throw invalid("this is a journal, and no backup: dir=" + given + "; to let a single gateway continue from"
@@ -155,7 +158,7 @@ public final class Restore {
     private void requireReplaceable(final RestoreSource source, final Optional<RestoreSource> own) {
         switch (target) {
             case RestoreTarget.Gateway _ -> {
-                GatewayDirectory.requireMember(configuration, directory, site.member());
+                LayoutCheck.require(Plan.of(Preset.GATEWAY, configuration, directory).withNode(site.member()));
                 OldHostCheck.requireStopped(configuration, configuration.get(Settings.GATEWAY_MEMBERS), List.of());
             }
             case RestoreTarget.Host host -> {

@@ -1,10 +1,12 @@
 package io.fencegate.assembly.role;
 
-import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.assembly.start.BootstrapFacts;
+import io.fencegate.assembly.start.StartRules;
 import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.journal.disk.JournalDirectory;
 import java.io.IOException;
@@ -12,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The operator's request for a new sequencer, from {@code server create} or {@code sequencer create}. It is the file
+ * The operator's request for a new sequencer, from {@code server create}. It is the file
  * {@code create.requested} in the data directory of node 0. A sequencer needs all its nodes to form, so empty directories
  * never pass for a new one. For a sequencer without {@code fencegate server}, a grant delay takes the place of the request.
  *
@@ -57,33 +59,27 @@ public record Creation(Path directory) {
     }
 
     /** Returns why no new sequencer may form now, as the end of a sentence about node 0, or an empty string. */
-    public String obstacle(final Configuration configuration) {
-        if (configuration.get(Settings.SEQUENCER_GRANT_DELAY) > 0 || isRequested()) {
+    public String obstacle(final Plan plan) {
+        final boolean isFirstOfUp = plan.preset().isWholeDeployment() && Files.notExists(directory.resolve(BEGUN));
+        final BootstrapFacts facts = new BootstrapFacts(
+                BootstrapFacts.Kind.SEQUENCER,
+                plan.node().orElse(0) == 0,
+                isFirstOfUp || isRequested(),
+                plan.configuration().get(Settings.SEQUENCER_GRANT_DELAY) > 0,
+                false);
+        if (StartRules.decide(facts) == BootstrapFacts.Decision.ALLOW) {
             return "";
         }
-        return "has no log. If this sequencer is new, run: fencegate sequencer create --dir " + directory
+        return "has no log. If this sequencer is new, run: fencegate server create --dir " + directory
                 + ". Otherwise check that its volume is mounted, and start any other nodes. If the log is lost, holders"
                 + " may still work: see \"Rebuild the sequencer\" in docs/reference/role-procedures.md";
     }
 
-    /** Throws INVALID if the nodes, which all run in this process, have no log and may not begin one. */
-    public void require(final Configuration configuration) {
-        final String obstacle = hasLog() ? "" : obstacle(configuration);
-        if (!obstacle.isEmpty()) {
-            throw new AssemblyException(FailureKind.INVALID, "the sequencer " + obstacle);
+    /** Like {@link #complete()}, and records that {@code up} has had its first sequencer. */
+    public void complete(final Plan plan) {
+        if (plan.preset().isWholeDeployment()) {
+            DataDirectory.mark(directory, BEGUN);
         }
-    }
-
-    /** Like {@link #require}, but lets the first sequencer of a directory begin. */
-    public void requireUnlessFirst(final Configuration configuration) {
-        if (Files.exists(directory.resolve(BEGUN))) {
-            require(configuration);
-        }
-    }
-
-    /** Records for {@link #requireUnlessFirst} that the directory has had a sequencer, and removes the request. */
-    public void completeFirst() {
-        DataDirectory.mark(directory, BEGUN);
         complete();
     }
 

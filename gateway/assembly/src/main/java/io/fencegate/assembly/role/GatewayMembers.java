@@ -6,6 +6,8 @@ import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.driver.DriverFiles;
 import io.fencegate.assembly.driver.SharedMemory;
 import io.fencegate.assembly.driver.UnusedCounters;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
@@ -13,10 +15,7 @@ import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.FailureText;
 import io.fencegate.assembly.secret.Admissions;
-import io.fencegate.assembly.secret.LoggingKeySource;
-import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.assembly.secret.StoredSealing;
-import io.fencegate.assembly.secret.StoredSealing.Role;
 import io.fencegate.cluster.DirectoryInUseException;
 import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.config.ClusterThread;
@@ -26,7 +25,6 @@ import io.fencegate.cluster.config.ThreadingConfig;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.core.login.Credentials;
 import io.fencegate.journal.Floor;
 import io.fencegate.replica.GatewayMember;
 import io.fencegate.replica.MemberConfig;
@@ -34,167 +32,152 @@ import io.fencegate.storage.GatewayConfig;
 import io.fencegate.transport.link.Sealing;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
 
 /**
- * Starts the members of a replicated gateway: all of them in this process, or one.
+ * The members of a replicated gateway that run in this process: all of them, or the one of {@code --node}.
  *
- * <p>Runs on the main thread.
+ * <p>One thread starts and stops them. Any thread may call {@link #member}.
  */
-public final class GatewayMembers {
+public final class GatewayMembers implements LocalGateway {
     /** The heap that one session of a member takes at most, in bytes. */
     private static final long SESSION_LENGTH = 256 << 10;
 
-    private static final long READY_POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long HINT_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final long LEADER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final Duration HINT_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration LEADER_TIMEOUT = Duration.ofMinutes(1);
 
+    private final Plan plan;
     private final Configuration configuration;
     private final Path directory;
+    private final Components components;
     private final AssemblyListener listener;
     private final List<MemberAddress> addresses;
     private final List<Integer> ids;
     private final MemberSettings settings;
-    private final List<GatewayMember> members = new CopyOnWriteArrayList<>();
+    private final List<GatewayMember> running = new CopyOnWriteArrayList<>();
 
-    private GatewayMembers(
-            final Configuration configuration,
-            final Path directory,
-            final AssemblyListener listener,
-            final List<MemberAddress> addresses,
-            final List<Integer> ids) {
-        this.configuration = configuration;
-        this.directory = directory;
-        this.listener = listener;
-        this.addresses = addresses;
-        this.ids = ids;
+    /**
+     * Validates the settings, and finds or reserves the ports. Starts nothing.
+     *
+     * @throws AssemblyException INVALID if they are invalid
+     */
+    public GatewayMembers(final Plan plan, final Components components) {
+        this.plan = plan;
+        this.components = components;
+        configuration = plan.configuration();
+        directory = plan.directory();
+        listener = components.listener();
+        addresses = MemberAddresses.GATEWAY.of(plan, components);
+        ids = plan.ownOf(addresses.size());
         settings = new MemberSettings(configuration, ids.size());
         Gateways.requireHeap(
                 configuration.get(Settings.GATEWAY_SESSIONS),
                 SESSION_LENGTH,
                 Runtime.getRuntime().maxMemory());
-        ids.forEach(id -> GatewayDirectory.requireMember(configuration, directory, id));
     }
 
-    /**
-     * Validates the settings and the directory for running all members here, and reserves their ports. Starts nothing.
-     *
-     * @throws AssemblyException INVALID if the settings or the directory are invalid
-     */
-    static GatewayMembers all(final Configuration configuration, final Path directory, final Components components) {
-        final List<MemberAddress> addresses = MemberAddresses.local(configuration, components);
-        GatewayDirectory.requireCount(directory, addresses.size());
-        final List<Integer> ids = IntStream.range(0, addresses.size()).boxed().toList();
-        return new GatewayMembers(configuration, directory, components.listener(), addresses, ids);
+    /** Returns the member of {@code --node} once it is launched, also while {@link #start} waits for it. */
+    public Optional<GatewayMember> member() {
+        return running.stream().findFirst();
     }
 
-    /**
-     * Validates the settings and the directory for running one member here. Starts nothing.
-     *
-     * @throws AssemblyException INVALID if they are invalid
-     */
-    public static GatewayMembers one(
-            final Configuration configuration, final Path directory, final AssemblyListener listener, final int id) {
-        return new GatewayMembers(
-                configuration, directory, listener, MemberAddresses.deployed(configuration, id), List.of(id));
+    /** Also throws UNREACHABLE if all members run here, and elect no leader. */
+    @Override
+    public String start(final Floor given, final Launch launch) {
+        final List<Integer> stopped = ids.stream()
+                .filter(id -> running.stream().noneMatch(member -> member.memberId() == id))
+                .toList();
+        if (!stopped.isEmpty()) {
+            launch(stopped, given, launch);
+        }
+        if (plan.node().isPresent()) {
+            awaitReady(running.getFirst());
+        } else {
+            awaitLeader();
+        }
+        running.stream()
+                .filter(member -> stopped.contains(member.memberId()))
+                .forEach(member -> report(member, launch));
+        Gateways.reportAccess(configuration, launch.keys().isPresent(), listener);
+        if (plan.node().isEmpty()) {
+            GatewayDirectory.mark(directory, addresses.size());
+        }
+        return MemberConfig.clientChannel(addresses);
     }
 
-    /** Returns the members that have been launched, also while {@link #launch} waits for them. Any thread. */
-    public List<GatewayMember> launched() {
-        return List.copyOf(members);
+    /** Waits for a leader among the members here, and stops it. */
+    public void stopLeader() {
+        final Optional<GatewayMember> found =
+                isRunning() ? components.find(this::leader, LEADER_TIMEOUT) : Optional.empty();
+        final GatewayMember leader = found.orElseThrow(this::noCluster);
+        running.remove(leader);
+        leader.close();
     }
 
-    /** Returns the size of the cluster. */
-    int count() {
-        return addresses.size();
+    @Override
+    public void stop() {
+        try {
+            CloseHelper.closeAll(running.reversed());
+        } finally {
+            running.clear();
+        }
     }
 
-    /**
-     * Starts the members, and waits until they have joined their cluster.
-     *
-     * @param keys the seal keys
-     * @param given the operator's token floor
-     * @param checks of the members' directories
-     * @param placement places the members' threads
-     * @return the gateway channel for clients
-     * @throws AssemblyException INVALID if a directory cannot be used; UNREACHABLE if all members run here and elect no
-     *     leader
-     */
-    public String launch(
-            final Optional<SealKeyFile> keys,
-            final Floor given,
-            final ServerChecks checks,
-            final UnaryOperator<MemberConfig> placement,
-            final Components components) {
-        final SealKey.Source source = keys.<SealKey.Source>map(file -> new LoggingKeySource(file::live, listener))
-                .orElseGet(SealKey.Source::of);
-        source.read();
-        final Floor floor = checks.beforeStart(configuration, directory, ids, given);
-        final Sealing sealing = StoredSealing.open(configuration, keys, directory, Role.GATEWAY);
-        final UnaryOperator<MemberConfig> sealed =
-                config -> placement.apply(config).withSealing(sealing);
+    @Override
+    public boolean isRunning() {
+        return running.size() > addresses.size() / 2;
+    }
+
+    @Override
+    public List<String> udpEndpoints() {
+        return addresses.stream()
+                .map(member -> member.endpoint(member.ingressPort()))
+                .toList();
+    }
+
+    private void launch(final List<Integer> stopped, final Floor given, final Launch launch) {
+        final SealKey.Source keys = Gateways.keySource(launch.keys(), listener);
+        final Floor floor = launch.checks().beforeStart(configuration, directory, stopped, given);
+        final Sealing sealing = StoredSealing.open(configuration, launch.keys(), directory, StoredSealing.Role.GATEWAY);
+        final UnaryOperator<MemberConfig> sealed = config -> launch.placement().apply(config).withSealing(sealing);
         final SharedMemory memory = SharedMemory.of(configuration);
-        SharedMemory.requireForMembers(
-                ids.stream().map(id -> memory.gatewayMember(directory, id)).toList());
-        for (final int id : ids) {
-            final Path aeronDirectory = memory.gatewayMember(directory, id);
-            final Credentials credentials = Admissions.ofGateway(configuration, components);
+        if (plan.preset() != Preset.EMBEDDED) {
+            SharedMemory.requireForMembers(stopped.stream()
+                    .map(id -> memory.gatewayMember(directory, id))
+                    .toList());
+        }
+        components.<AutoCloseable>add(this::stop);
+        for (final int id : stopped) {
+            final Path driver = memory.gatewayMember(directory, id);
             final GatewayConfig gateway = Gateways.config(
-                            checks.withSequencer(configuration), directory, aeronDirectory.toString(), source)
-                    .withCredentials(credentials);
-            final GatewayMember member = components.add(launch(id, aeronDirectory, gateway, floor, sealed, components));
-            members.add(member);
-            DriverFiles.watchOwn(aeronDirectory, member::isRunning, components);
+                            launch.checks().withSequencer(configuration), directory, driver.toString(), keys)
+                    .withCredentials(Admissions.ofGateway(configuration, components));
+            final GatewayMember member = launchMember(id, gateway, floor, sealed);
+            running.add(member);
+            DriverFiles.watchOwn(driver, member::isRunning, components);
         }
         if (configuration.get(Settings.GATEWAY_WARM_UP) > 0) {
             LeaderClasses.loadInBackground();
         }
-        if (members.size() == 1) {
-            awaitReady(members.get(0), components);
-        } else {
-            awaitLeader(members, components);
-        }
-        for (final GatewayMember member : members) {
-            checks.onStarted(
-                    configuration,
-                    directory,
-                    OptionalInt.of(member.memberId()),
-                    member::position,
-                    member::fenceHighest);
-            listener.onEvent(Event.notice(
-                    "gateway member started: node={} members={} leader={} position={}",
-                    member.memberId(),
-                    count(),
-                    member.isLeader(),
-                    member.position()));
-        }
-        Gateways.reportAccess(configuration, keys.isPresent(), listener);
-        return MemberConfig.clientChannel(addresses);
     }
 
-    private GatewayMember launch(
-            final int id,
-            final Path aeronDirectory,
-            final GatewayConfig gateway,
-            final Floor floor,
-            final UnaryOperator<MemberConfig> placement,
-            final Components components) {
+    private GatewayMember launchMember(
+            final int id, final GatewayConfig gateway, final Floor floor, final UnaryOperator<MemberConfig> placement) {
         final Path own = GatewayDirectory.member(directory, id);
         try {
             final MemberConfig config = settings.config(id, addresses, directory, gateway, floor);
             return GatewayMember.launch(
                     freeingUnusedCounters(placement.apply(config)),
                     new Listener(components),
-                    () -> SharedMemory.protect(aeronDirectory));
+                    () -> SharedMemory.protect(Path.of(gateway.aeronDirectory())));
         } catch (final CorruptFileException damaged) {
             throw new AssemblyException(
                     FailureKind.DAMAGED,
@@ -207,6 +190,17 @@ public final class GatewayMembers {
                     "cannot use the member's directory: dir=" + own + " reason=" + FailureText.describe(unusable)
                             + "; make sure that it is a writable directory, or choose another one with --dir");
         }
+    }
+
+    private void report(final GatewayMember member, final Launch launch) {
+        final int id = member.memberId();
+        launch.checks().onStarted(configuration, directory, OptionalInt.of(id), member::position, member::fenceHighest);
+        listener.onEvent(Event.notice(
+                "gateway member started: node={} members={} leader={} position={}",
+                id,
+                addresses.size(),
+                member.isLeader(),
+                member.position()));
     }
 
     private static MemberConfig freeingUnusedCounters(final MemberConfig config) {
@@ -223,10 +217,10 @@ public final class GatewayMembers {
         return config.withNode(node.storage(), threading, node.maintenance());
     }
 
-    private void awaitReady(final GatewayMember member, final Components components) {
+    private void awaitReady(final GatewayMember member) {
         final MemberAddress own = addresses.get(member.memberId());
         NodeState reported = NodeState.READY;
-        while (!await(() -> member.state() == NodeState.READY, HINT_NS, components)) {
+        while (!components.await(() -> member.state() == NodeState.READY, HINT_INTERVAL)) {
             if (member.state() != reported) {
                 reported = member.state();
                 final String activity = reported == NodeState.SEEDING
@@ -240,34 +234,31 @@ public final class GatewayMembers {
     }
 
     /** Copying or recovering a journal can take any time, so this times out only if no member makes progress. */
-    private static void awaitLeader(final List<GatewayMember> members, final Components components) {
-        final BooleanSupplier isUp = () -> members.stream().anyMatch(GatewayMember::isLeader)
-                && members.stream().allMatch(member -> member.state() == NodeState.READY);
+    private void awaitLeader() {
+        final BooleanSupplier isUp =
+                () -> leader().isPresent() && states().stream().allMatch(NodeState.READY::equals);
         long positionsBefore = -1;
-        while (!await(isUp, LEADER_TIMEOUT_NS, components)) {
+        while (!components.await(isUp, LEADER_TIMEOUT)) {
             final long positions =
-                    members.stream().mapToLong(GatewayMember::position).sum();
-            if (positions == positionsBefore
-                    && members.stream().noneMatch(member -> member.state() == NodeState.SEEDING)) {
-                throw new AssemblyException(
-                        FailureKind.UNREACHABLE,
-                        "the gateway's members did not form a cluster in time: states="
-                                + members.stream().map(GatewayMember::state).toList());
+                    running.stream().mapToLong(GatewayMember::position).sum();
+            if (positions == positionsBefore && !states().contains(NodeState.SEEDING)) {
+                throw noCluster();
             }
             positionsBefore = positions;
         }
     }
 
-    private static boolean await(final BooleanSupplier condition, final long timeoutNs, final Components components) {
-        final long startNs = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            components.checkDuringStartUp();
-            if (System.nanoTime() - startNs > timeoutNs) {
-                return false;
-            }
-            LockSupport.parkNanos(READY_POLL_NS);
-        }
-        return true;
+    private Optional<GatewayMember> leader() {
+        return running.stream().filter(GatewayMember::isLeader).findFirst();
+    }
+
+    private List<NodeState> states() {
+        return running.stream().map(GatewayMember::state).toList();
+    }
+
+    private AssemblyException noCluster() {
+        return new AssemblyException(
+                FailureKind.UNREACHABLE, "the gateway's members did not form a cluster in time: states=" + states());
     }
 
     /** Passes on a member's progress, and that it has failed. */

@@ -87,13 +87,11 @@ public final class Gateways {
         requireHeap(
                 configuration.get(Settings.GATEWAY_SESSIONS),
                 Runtime.getRuntime().maxMemory());
-        final SealKey.Source source = keys.<SealKey.Source>map(file -> new LoggingKeySource(file::live, listener))
-                .orElseGet(SealKey.Source::of);
+        final SealKey.Source source = keySource(keys, listener);
         final GatewayConfig config = config(
                         OwnAddress.awaitOfGateway(configuration, components), directory, aeronDirectory, source)
                 .withCredentials(Admissions.ofGateway(configuration, components));
-        // Report an invalid key file before the warm-up and recovery, which may be slow.
-        source.read();
+
         final GatewayWarmUp warmUp =
                 new GatewayWarmUp(aeronDirectory, configuration.get(Settings.GATEWAY_WARM_UP), listener);
         try {
@@ -141,6 +139,14 @@ public final class Gateways {
                     "no media driver: aeronDirectory=" + aeronDirectory + " reason=" + lost.getMessage()
                             + "; start one with: fencegate driver");
         }
+    }
+
+    /** Returns a gateway's keys, and reports an invalid file now, before the warm-up and recovery, which may be slow. */
+    static SealKey.Source keySource(final Optional<SealKeyFile> keys, final AssemblyListener listener) {
+        final SealKey.Source source = keys.<SealKey.Source>map(file -> new LoggingKeySource(file::live, listener))
+                .orElseGet(SealKey.Source::of);
+        source.read();
+        return source;
     }
 
     /**

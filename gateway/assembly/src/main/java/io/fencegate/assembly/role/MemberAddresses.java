@@ -1,8 +1,9 @@
 package io.fencegate.assembly.role;
 
-import io.fencegate.assembly.config.ClusterSize;
 import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
@@ -16,120 +17,150 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
-/** Chooses the addresses of a replicated gateway's members, and checks that this host can bind its own. */
-public final class MemberAddresses {
-    private MemberAddresses() {}
+/** Finds the addresses of a Raft cluster's members, and checks that this host can bind those that it runs. */
+public enum MemberAddresses {
+    SEQUENCER(Settings.SEQUENCER_MEMBERS, MemberAddress.PORTS, "node", "sequencer.members=a:9000,b:9000,c:9000"),
+    GATEWAY(
+            Settings.GATEWAY_MEMBERS,
+            MemberConfig.PORTS,
+            "member",
+            "gateway.members=a:13140,b:13140,c:13140 --set journal.durability=replicated");
 
-    /** Returns loopback addresses with free ports, for members that run in other processes. */
+    private final Setting<List<String>> setting;
+    private final int ports;
+    private final String noun;
+    private final String example;
+
+    MemberAddresses(final Setting<List<String>> setting, final int ports, final String noun, final String example) {
+        this.setting = setting;
+        this.ports = ports;
+        this.noun = noun;
+        this.example = example;
+    }
+
+    /** Returns loopback addresses with free ports, for gateway members that run in other processes. */
     public static List<MemberAddress> free(final int count) {
         final List<MemberAddress> members = new ArrayList<>();
         while (members.size() < count) {
-            final MemberAddress member =
-                    MemberConfig.address("localhost", PortFinder.inARow("localhost", MemberConfig.PORTS));
-            if (bindFailure(member).isEmpty()) {
+            final MemberAddress member = GATEWAY.at("localhost", PortFinder.inARow("localhost", GATEWAY.ports));
+            if (GATEWAY.bindFailure(member).isEmpty()) {
                 members.add(member);
             }
         }
         return members;
     }
 
-    /** Returns the addresses for running all members in this process: as configured, or else on reserved ports. */
-    static List<MemberAddress> local(final Configuration configuration, final Components components) {
-        final List<MemberAddress> members = configured(configuration);
+    /** Parses an entry of the cluster's setting. */
+    public MemberAddress parse(final String endpoint) {
+        final int colon = endpoint.lastIndexOf(':');
+        try {
+            return at(endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
+        } catch (final IllegalArgumentException invalid) {
+            throw usage(setting.name() + " is invalid: " + invalid.getMessage() + "; each " + noun + " uses " + ports
+                    + " consecutive ports");
+        }
+    }
+
+    /** Returns the addresses that the settings list, which may be none. */
+    public List<MemberAddress> listed(final Configuration configuration) {
+        return configuration.get(setting).stream().map(this::parse).toList();
+    }
+
+    /** Returns the role of the members, as their command and their status ports name it. */
+    String role() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Returns the addresses of all members. One of several processes waits until its own name resolves. A process that
+     * runs all members, and has no list of them, reserves loopback ports until the components are closed.
+     *
+     * @throws AssemblyException INVALID if the plan's node is not listed, or a port is taken
+     */
+    List<MemberAddress> of(final Plan plan, final Components components) {
+        final Configuration configuration = plan.configuration();
+        if (plan.node().isPresent()) {
+            final int id = plan.node().getAsInt();
+            return deployed(OwnAddress.awaitOfNode(configuration, setting, id, components), id);
+        }
+        final List<MemberAddress> members = listed(configuration);
         for (int id = 0; id < members.size(); id++) {
             requirePorts(
-                    members,
+                    members.get(id),
                     id,
-                    "; this command runs every member here: unset gateway.members, or run `gateway --node` on each host");
+                    "; this command runs every " + noun + " here: unset " + setting.name() + ", or run `" + role()
+                            + " --node` on each host");
         }
-        if (!members.isEmpty()) {
-            return members;
-        }
-        final int count = configuration
-                .get(Settings.GATEWAY_NODES)
-                .orElse(ClusterSize.THREE)
-                .count();
-        return reserve("localhost", count, components);
+        return members.isEmpty() ? reserve(plan, components) : members;
     }
 
-    /** Returns addresses on a local host, whose ports stay reserved until the components are closed. */
-    public static List<MemberAddress> reserve(final String host, final int count, final Components components) {
-        final List<MemberAddress> members = new ArrayList<>();
-        while (members.size() < count) {
-            final PortReservation ports = components.add(PortReservation.udpAndLastTcp(host, MemberConfig.PORTS));
-            members.add(MemberConfig.address(host, ports.first()));
-        }
-        return members;
-    }
-
-    /** Returns the configured addresses, after checking that this process can run member {@code id}. */
-    static List<MemberAddress> deployed(final Configuration configuration, final int id) {
-        final List<MemberAddress> members = configured(configuration);
+    /** Returns the listed addresses, after checking that this process can run member {@code id}. */
+    List<MemberAddress> deployed(final Configuration configuration, final int id) {
+        final List<MemberAddress> members = new ArrayList<>(listed(configuration));
         if (members.isEmpty()) {
-            throw new AssemblyException(
-                    FailureKind.INVALID,
-                    "gateway.members is not set: --node needs the addresses of all members, in order; pass"
-                            + " --set gateway.members=a:13140,b:13140,c:13140 --set journal.durability=replicated,"
-                            + " or set both in the --config file");
+            throw usage(setting.name() + " is not set: --node needs the addresses of all " + noun
+                    + "s, in order; pass --set " + example + ", or set that in the --config file");
         }
         if (id < 0 || id >= members.size()) {
-            throw new AssemblyException(
-                    FailureKind.INVALID,
-                    "no such member: --node " + id + " members=" + members.size()
-                            + "; members are numbered from 0 in the order of gateway.members");
+            throw usage("no such " + noun + ": --node " + id + " " + noun + "s=" + members.size() + "; " + noun
+                    + "s are numbered from 0 in the order of " + setting.name());
         }
         final MemberAddress own = members.get(id);
         members.set(id, own.boundTo(OwnAddress.bindHost(configuration, own.host())));
-        requirePorts(members, id, "");
+        requirePorts(members.get(id), id, "");
         return members;
     }
 
-    private static List<MemberAddress> configured(final Configuration configuration) {
-        final List<MemberAddress> members = new ArrayList<>();
-        for (final String endpoint : configuration.get(Settings.GATEWAY_MEMBERS)) {
-            final int colon = endpoint.lastIndexOf(':');
-            try {
-                members.add(MemberConfig.address(
-                        endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1))));
-            } catch (final IllegalArgumentException invalid) {
-                throw new AssemblyException(
-                        FailureKind.INVALID,
-                        "gateway.members is invalid: " + invalid.getMessage() + "; each member uses "
-                                + MemberConfig.PORTS + " consecutive ports");
-            }
-        }
-        return members;
+    private MemberAddress at(final String host, final int port) {
+        return this == GATEWAY ? MemberConfig.address(host, port) : MemberAddress.of(host, port);
     }
 
-    private static void requirePorts(final List<MemberAddress> members, final int id, final String advice) {
-        final String failure = bindFailure(members.get(id));
+    private List<MemberAddress> reserve(final Plan plan, final Components components) {
+        final String host = plan.loopback();
+        return Stream.generate(() ->
+                        this == GATEWAY ? PortReservation.udpAndLastTcp(host, ports) : PortReservation.udp(host, ports))
+                .limit(this == GATEWAY ? plan.gatewayMembers() : plan.sequencerNodes())
+                .map(reserved -> at(host, components.add(reserved).first()))
+                .toList();
+    }
+
+    /** A member that cannot bind its ports would start, but never join the others. */
+    private void requirePorts(final MemberAddress member, final int id, final String advice) {
+        final String failure = bindFailure(member);
         if (!failure.isEmpty()) {
-            throw new AssemblyException(
-                    FailureKind.INVALID,
-                    "cannot bind a gateway port: node=" + id + " " + failure + "; a member needs " + MemberConfig.PORTS
-                            + " consecutive UDP ports on this host, starting at its port in gateway.members, and the"
-                            + " last one for TCP too; check whether it is already running" + advice);
+            throw usage("cannot bind a " + role() + " port: node=" + id + " " + failure + "; a " + noun + " needs "
+                    + ports + " consecutive UDP ports on this host, starting at its port in " + setting.name()
+                    + (this == GATEWAY ? ", and the last one for TCP too" : "")
+                    + "; check whether it is already running" + advice);
         }
     }
 
     /** Returns why a port cannot be bound, or an empty string if all are free. */
-    private static String bindFailure(final MemberAddress member) {
+    private String bindFailure(final MemberAddress member) {
         int port = member.ingressPort();
         try {
             for (; port <= member.archivePort(); port++) {
                 new DatagramSocket(new InetSocketAddress(member.bindHost(), port)).close();
             }
             port = member.archivePort();
-            try (ServerSocket socket = new ServerSocket()) {
-                socket.setReuseAddress(true);
-                socket.bind(new InetSocketAddress(member.bindHost(), port));
+            if (this == GATEWAY) {
+                try (ServerSocket socket = new ServerSocket()) {
+                    socket.setReuseAddress(true);
+                    socket.bind(new InetSocketAddress(member.bindHost(), port));
+                }
             }
             return "";
         } catch (final IOException taken) {
             return "endpoint=" + member.endpoint(port)
-                    + (member.bindHost().equals(member.host()) ? "" : " bind.address=" + member.bindHost()) + " reason="
-                    + taken.getMessage();
+                    + (member.bindHost().equals(member.host()) ? "" : " bind.address=" + member.bindHost())
+                    + " reason=" + taken.getMessage();
         }
+    }
+
+    private static AssemblyException usage(final String message) {
+        return new AssemblyException(FailureKind.INVALID, message);
     }
 }

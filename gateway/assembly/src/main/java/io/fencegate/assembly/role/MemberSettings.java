@@ -6,8 +6,6 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.ThreadsMode;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.threads.PinnedThreads;
-import io.fencegate.assembly.threads.Processors;
-import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.cluster.config.MaintenanceConfig;
@@ -17,11 +15,7 @@ import io.fencegate.journal.Floor;
 import io.fencegate.replica.MemberConfig;
 import io.fencegate.storage.GatewayConfig;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** The thread, timeout and log settings of a replicated gateway's members. */
@@ -34,19 +28,12 @@ public final class MemberSettings {
     public MemberSettings(final Configuration configuration, final int membersHere) {
         requireSuitableMode(configuration);
         final IdlePolicy idle = configuration.get(Settings.GATEWAY_IDLE);
-        final Map<String, String> spinning = new LinkedHashMap<>();
-        if (idle == IdlePolicy.SPIN) {
-            if (membersHere > 1) {
-                throw new ConfigurationException("members in one process share their cores and cannot spin:"
-                        + " gateway.idle=spin; run one process for each member");
-            }
-            EnumSet.range(ClusterThread.DRIVER, ClusterThread.SERVICE)
-                    .forEach(thread -> spinning.put(thread.label(), "gateway.idle=spin"));
+        if (idle == IdlePolicy.SPIN && membersHere > 1) {
+            throw new ConfigurationException("members in one process share their cores and cannot spin:"
+                    + " gateway.idle=spin; run one process for each member");
         }
-        final List<String> labels =
-                Arrays.stream(ClusterThread.values()).map(ClusterThread::label).toList();
         final PinnedThreads threads =
-                PinnedThreads.of(configuration, Settings.GATEWAY_CORES, labels, spinning, Processors.ofMachine());
+                PinnedThreads.ofRaftNode(configuration, Settings.GATEWAY_CORES, Settings.GATEWAY_IDLE);
         threading = new ThreadingConfig(idle, thread -> threads.named(thread.label()), UnaryOperator.identity());
         timings = ClusterTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT));
         maintenance = MemberConfig.MAINTENANCE

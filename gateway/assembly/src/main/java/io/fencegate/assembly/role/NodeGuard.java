@@ -1,14 +1,20 @@
 package io.fencegate.assembly.role;
 
+import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.FailureText;
+import io.fencegate.assembly.start.NodeFacts;
+import io.fencegate.assembly.start.NodeFacts.Node;
+import io.fencegate.assembly.start.NodeFacts.Scope;
+import io.fencegate.assembly.start.StartRules;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusQuery;
 import io.fencegate.client.connection.address.StatusReport;
+import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.membership.DirectoryState;
@@ -23,8 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -52,7 +57,8 @@ public final class NodeGuard {
 
     private static final String LOST = "state.lost";
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration PEER_INTERVAL = Duration.ofMillis(500);
+    private static final Duration CREATION_INTERVAL = Duration.ofMillis(100);
 
     /** A minute, because tasks run about once a second. */
     private static final int RUNS_PER_RENEWAL = 60;
@@ -92,39 +98,56 @@ public final class NodeGuard {
         }
     }
 
-    /** Throws unless the nodes, which are a whole cluster, may start. Originals find out about a minority of copies. */
-    public void requireCurrent() {
-        requireNoProof();
-        final List<Path> copies = copies();
-        if (2 * copies.size() > nodes.stream().filter(NodeGuard::hasLog).count()) {
-            throw new AssemblyException(FailureKind.INVALID, copyText(copies, ""));
+    /**
+     * Returns once {@link StartRules} let the nodes start.
+     *
+     * @param cluster the one that they belong to
+     * @param obstacle returns why no new cluster may form now, or an empty string
+     */
+    public void awaitStart(
+            final Plan plan,
+            final MemberAddresses cluster,
+            final Supplier<String> obstacle,
+            final Components components) {
+        final List<MemberAddress> members = cluster.listed(plan.configuration());
+        final Scope scope =
+                plan.node().isEmpty() ? Scope.ALL_NODES : members.size() == 1 ? Scope.ONLY_NODE : Scope.ONE_OF_SEVERAL;
+        final List<Node> found = nodes.stream()
+                .map(node -> new Node(hasLog(node), isCopy(node), Files.exists(node.resolve(LOST))))
+                .toList();
+        final Runnable wait = switch (StartRules.decide(
+                new NodeFacts(scope, found, () -> obstacle.get().isEmpty()))) {
+            case START -> () -> {};
+            case AWAIT_CREATION -> () -> awaitCreation(obstacle, components);
+            case AWAIT_MAJORITY -> () -> awaitMajority(members, plan.node().getAsInt(), cluster.role(), components);
+            case REFUSE_ROLLED_BACK -> throw lost(storedProof());
+            case REFUSE_COPY -> throw new AssemblyException(FailureKind.INVALID, copyText(copies(), ""));
+            case REFUSE_NOT_CREATED ->
+                throw new AssemblyException(FailureKind.INVALID, "the sequencer " + obstacle.get());
+ };
+ wait.run();
+    }
+
+    private void awaitCreation(final Supplier<String> obstacle, final Components components) {
+        String reported = "";
+        for (String reason = obstacle.get(); !reason.isEmpty() && !hasLog(nodes.getFirst()); reason = obstacle.get()) {
+            if (!reason.equals(reported)) {
+                reported = reason;
+                components.listener().onBackgroundEvent(Event.info("this host " + reason));
+            }
+            components.pause(CREATION_INTERVAL);
         }
     }
 
-    /**
-     * Returns once the guard's only node may start. A copy waits until another member is ready. That takes a majority
-     * which does without the copy, and which finds out whether it is an earlier state.
-     *
-     * @param role that of the members, as their status ports name it
-     */
-    public void awaitCurrent(
-            final List<String> members, final int node, final String role, final Components components) {
-        if (members.size() == 1) {
-            requireCurrent();
-            return;
-        }
-        requireNoProof();
-        if (copies().isEmpty()) {
-            return;
-        }
+    private void awaitMajority(
+            final List<MemberAddress> members, final int node, final String role, final Components components) {
         components
                 .listener()
                 .onBackgroundEvent(Event.warning(copyText(nodes, " It starts once a majority serves without it.")));
         while (!copies().isEmpty()
                 && IntStream.range(0, members.size())
                         .noneMatch(other -> other != node && isReady(members.get(other), role))) {
-            LockSupport.parkNanos(POLL_NS);
-            components.checkDuringStartUp();
+            components.pause(PEER_INTERVAL);
         }
     }
 
@@ -199,13 +222,11 @@ public final class NodeGuard {
         return lost(proof);
     }
 
-    private void requireNoProof() {
-        for (final Path file : proofs()) {
-            try {
-                throw lost(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
-            } catch (final IOException unreadable) {
-                throw lost(FailureText.describe(unreadable));
-            }
+    private String storedProof() {
+        try {
+            return new String(Files.readAllBytes(proofs().getFirst()), StandardCharsets.UTF_8);
+        } catch (final IOException unreadable) {
+            return FailureText.describe(unreadable);
         }
     }
 
@@ -225,10 +246,11 @@ public final class NodeGuard {
     }
 
     private List<Path> copies() {
-        return nodes.stream()
-                .filter(node -> Files.exists(originFile(node)) && hasLog(node))
-                .filter(node -> !originOf(node).isOriginal())
-                .toList();
+        return nodes.stream().filter(NodeGuard::isCopy).toList();
+    }
+
+    private static boolean isCopy(final Path node) {
+        return Files.exists(originFile(node)) && hasLog(node) && !originOf(node).isOriginal();
     }
 
     private String copyText(final List<Path> copies, final String wait) {
@@ -237,8 +259,8 @@ public final class NodeGuard {
                 + textOf(copies.stream().map(NodeGuard::originFile).toList()) + ". Otherwise " + remedy;
     }
 
-    private static boolean isReady(final String member, final String role) {
-        return StatusQuery.start(HostPort.parse("member", member, 0), QUERY_TIMEOUT)
+    private static boolean isReady(final MemberAddress member, final String role) {
+        return StatusQuery.start(HostPort.parse("member", member.endpoint(member.ingressPort()), 0), QUERY_TIMEOUT)
                 .thenApply(StatusReport::servers)
                 .exceptionally(down -> List.of())
                 .join()

@@ -13,11 +13,11 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Finds the local address on which a server binds its ports: {@code bind.address}, or else its advertised host. A host
@@ -26,7 +26,7 @@ import java.util.concurrent.locks.LockSupport;
  * <p>Runs on the main thread.
  */
 public final class OwnAddress {
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     /** A name server may cache the address of the container that this one replaces, commonly for 30 s. */
     private static final long STALE_MAX_NS = TimeUnit.SECONDS.toNanos(60);
@@ -123,8 +123,7 @@ public final class OwnAddress {
                                 Event.warning("waiting for this server's own name: host={} {}", host, problem));
                 reported = problem;
             }
-            LockSupport.parkNanos(POLL_NS);
-            components.checkDuringStartUp();
+            components.pause(POLL_INTERVAL);
         }
     }
 

@@ -7,23 +7,25 @@ import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.driver.DriverFiles;
 import io.fencegate.assembly.driver.SharedMemory;
 import io.fencegate.assembly.driver.UnusedCounters;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.FailureText;
+import io.fencegate.assembly.secret.Admissions;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.assembly.secret.StoredSealing;
-import io.fencegate.assembly.secret.StoredSealing.Role;
 import io.fencegate.assembly.threads.PinnedThreads;
-import io.fencegate.assembly.threads.Processors;
 import io.fencegate.assembly.threads.ThreadLayout;
 import io.fencegate.cluster.DirectoryInUseException;
 import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.cluster.config.MemberAddress;
-import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.cluster.config.ThreadingConfig;
 import io.fencegate.cluster.config.Topology;
@@ -31,6 +33,7 @@ import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.core.grant.SealKey;
+import io.fencegate.journal.Floor;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.SequencerNode;
@@ -44,99 +47,58 @@ import io.fencegate.transport.link.Sealing;
 import io.fencegate.transport.wakeup.SequencerDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.EnumSet;
-import java.util.LinkedHashMap;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
 
 /**
- * Launches a sequencer: all of its nodes in this process, or one of them.
+ * The sequencer's nodes that run in this process: all of them, or the one of {@code --node}.
  *
- * <p>Runs on the main thread.
+ * <p>One thread starts and stops them. Any thread may call {@link #node}.
  */
 public final class Sequencers {
-    private static final long LEADER_TIMEOUT_MS = 60_000;
-    private static final long READY_POLL_MS = 10;
-    private static final long CREATION_POLL_MS = 100;
-    private static final long FIREWALL_HINT_MS = 60_000;
+    private static final Duration LEADER_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration HINT_INTERVAL = Duration.ofMinutes(1);
 
-    private Sequencers() {}
+    private final Plan plan;
+    private final Configuration configuration;
+    private final Path directory;
+    private final Optional<SealKeyFile> keys;
+    private final BootstrapPolicy bootstrap;
+    private final Topology topology;
+    private final Components components;
+    private final LoginConfig login;
+    private final List<MemberAddress> members;
+    private final List<SequencerNode> running = new CopyOnWriteArrayList<>();
 
     /**
-     * Starts every node and waits for a leader.
+     * Validates the settings, and finds or reserves the ports. Starts nothing.
      *
-     * @param directory the sequencer's directory, whose existing state is recovered
-     * @param keys the seal keys
-     * @param requireLog throws if the directory has no log, and may not begin one
-     * @return the ingress endpoints for clients
-     * @throws AssemblyException INVALID if the directory is in use, is an earlier state, or has a different number of
-     *     nodes; DAMAGED if a file is damaged; UNREACHABLE if no leader is elected
+     * @param bootstrap says why no new cluster may form
+     * @param topology the cluster's epoch and current addresses
      */
-    public static String launch(
-            final Configuration configuration,
-            final Path directory,
-            final SealKey.Source keys,
-            final LoginConfig admission,
-            final Runnable requireLog,
+    public Sequencers(
+            final Plan plan,
+            final Optional<SealKeyFile> keys,
+            final BootstrapPolicy bootstrap,
+            final Topology topology,
             final Components components) {
-        OwnAddress.warnIfIgnored(configuration, "the sequencer's nodes", components.listener());
-        final List<MemberAddress> members = localMembers(configuration, components);
-        final int nodes = members.size();
-        if (nodes > 1 && configuration.get(Settings.SEQUENCER_IDLE) == IdlePolicy.SPIN) {
-            throw new ConfigurationException(
-                    "nodes in one process share their cores and cannot spin: sequencer.idle=spin nodes=" + nodes
-                            + "; use --nodes 1, or one process for each node");
-        }
-        ThreadLayout.requireApart(threads(configuration), configuration);
-
-        final Path aeronDirectory = SharedMemory.of(configuration).embeddedNodes(directory);
-        final List<Path> nodeDirectories = IntStream.range(0, nodes)
-                .mapToObj(node -> nodeDirectory(aeronDirectory, node))
-                .toList();
-        SharedMemory.require(nodeDirectories);
-        startWarmUp(configuration);
-        try {
-            SequencerSize.requireSame(directory, nodes);
-            requireLog.run();
-            final NodeGuard guard = guardOfAll(directory);
-            guard.requireCurrent();
-            final List<SequencerConfig> configs =
-                    configs(configuration, members, directory, aeronDirectory, keys, admission);
-            // Without syncs, power loss takes the end of the log, and the operator has accepted that.
-            final boolean isSynced = configuration.get(Settings.SEQUENCER_DURABILITY) == Durability.DISK;
-            final Listener listener = new Listener(components.listener(), guard, false, isSynced);
-            final SequencerCluster cluster = components.add(SequencerCluster.launch(
-                    configs.stream()
-                            .map(config -> withLogBudget(config, configuration))
-                            .toList(),
-                    listener));
-            for (final SequencerNode node : cluster.nodes()) {
-                DriverFiles.watchOwn(nodeDirectories.get(node.memberId()), node::isRunning, components);
-            }
-            guard.keepOriginal(components);
-            guard.stopAtProof(components);
-            awaitLeader(cluster, components);
-            return cluster.ingressEndpoints();
-        } catch (final CorruptFileException damaged) {
-            throw new AssemblyException(FailureKind.DAMAGED, SequencerNode.describe(damaged));
-        } catch (final DirectoryInUseException inUse) {
-            throw new AssemblyException(FailureKind.INVALID, inUse.getMessage());
-        } catch (final UncheckedIOException unusable) {
-            throw unusable(directory, unusable);
-        } catch (final IllegalArgumentException invalid) {
-            throw new AssemblyException(
-                    FailureKind.INVALID, "cannot use the sequencer directory: " + invalid.getMessage());
+        this.plan = plan;
+        this.keys = keys;
+        this.bootstrap = bootstrap;
+        this.topology = topology;
+        this.components = components;
+        configuration = plan.configuration();
+        directory = DataDirectory.sequencer(plan.directory());
+        login = Admissions.ofSequencer(configuration, components);
+        members = MemberAddresses.SEQUENCER.of(plan, components);
+        if (plan.node().isEmpty()) {
+            OwnAddress.warnIfIgnored(configuration, "the sequencer's nodes", components.listener());
+            requireSharedCores();
         }
     }
 
@@ -146,220 +108,62 @@ public final class Sequencers {
     }
 
     /**
-     * Returns the configurations of a sequencer whose nodes all run in this process.
+     * Starts the nodes once their directories may start, and does not wait for an election. None may be running.
      *
-     * @param directory the sequencer's directory
-     * @param aeronDirectory the prefix of the directories of the nodes' media drivers
+     * @throws AssemblyException INVALID if a directory is in use, unusable or refused; DAMAGED if a file is damaged
      */
-    public static List<SequencerConfig> configs(
-            final Configuration configuration,
-            final List<MemberAddress> members,
-            final Path directory,
-            final Path aeronDirectory,
-            final SealKey.Source keys,
-            final LoginConfig admission) {
-        final PinnedThreads threads = threads(configuration);
-        return SequencerConfig.embedded(members, directory, aeronDirectory, keys).stream()
-                .map(config -> configured(
-                                config.with(admission), configuration, thread -> threads.named(thread.label()))
-                        .withNode(node -> node.with(storage(configuration, config))))
-                .toList();
-    }
-
-    /** Publishes the IPC address of this process's sequencer to a driver's clients, if it has only one node. */
-    public static void publishIpc(
-            final Configuration configuration,
-            final Path directory,
-            final String endpoints,
-            final String driver,
-            final AssemblyListener listener) {
-        if (endpoints.contains(",")) {
-            return;
-        }
+    public void start() {
         try {
-            SequencerDirectory.publish(
-                    driver,
-                    endpoints,
-                    nodeDirectory(SharedMemory.of(configuration).embeddedNodes(directory), 0));
-        } catch (final IOException unwritable) {
-            listener.onBackgroundEvent(
-                    Event.info("local clients reach the sequencer over UDP: " + unwritable.getMessage()));
-        }
-    }
-
-    private static Path nodeDirectory(final Path aeronDirectory, final int node) {
-        return aeronDirectory.resolveSibling(aeronDirectory.getFileName() + "-node" + node);
-    }
-
-    /**
-     * Starts one node of a sequencer whose other nodes run elsewhere, and waits until it is ready.
-     *
-     * @param node this node's index in {@code sequencer.members}
-     * @param directory the data directory
-     * @param keys the seal keys
-     * @return the ingress endpoints for clients
-     * @throws AssemblyException INVALID if {@code sequencer.members} is not set or the directory is in use; DAMAGED if
-     *     a file is damaged
-     */
-    public static String launchNode(
-            final Configuration configuration,
-            final int node,
-            final Path directory,
-            final SealKey.Source keys,
-            final LoginConfig admission,
-            final Components components) {
-        final Creation creation = new Creation(directory);
-        final Joining joining =
-                new Joining(() -> node == 0 ? creation.obstacle(configuration) : "", Topology.FIXED, false);
-        final Path state = DataDirectory.sequencer(directory);
-        awaitReady(
-                startNode(configuration, node, state, keys, admission, joining, components), configuration, components);
-        creation.complete();
-        return MemberAddress.ingressEndpoints(members(configuration));
-    }
-
-    /**
-     * How a node finds its cluster.
-     *
-     * @param bootstrapObstacle returns why no new cluster may form now, or an empty string
-     * @param topology the cluster's epoch and current addresses
-     * @param isHost whether the node is part of {@code fencegate server}
-     */
-    public record Joining(BootstrapPolicy bootstrapObstacle, Topology topology, boolean isHost) {}
-
-    /** Like {@link #launchNode}, but takes the sequencer's directory, and waits only until the node may start. */
-    public static SequencerNode startNode(
-            final Configuration configuration,
-            final int node,
-            final Path directory,
-            final SealKey.Source keys,
-            final LoginConfig admission,
-            final Joining joining,
-            final Components components) {
-        final List<MemberAddress> members = members(configuration);
-        final PinnedThreads threads = threads(configuration);
-        requirePorts(members, node, configuration.get(Settings.BIND_ADDRESS), "");
-        final Path aeronDirectory = SharedMemory.of(configuration).deployedNode(directory, node);
-        SharedMemory.require(List.of(aeronDirectory));
-        final Path own = directory.resolve("node" + node);
-        final Sealing sealing =
-                StoredSealing.open(configuration, directory.toAbsolutePath().getParent(), Role.SEQUENCER);
-        final NodeGuard guard = new NodeGuard(List.of(own), joining.isHost() ? NodeGuard.RESTORE : NodeGuard.REBUILD);
-        guard.awaitCurrent(configuration.get(Settings.SEQUENCER_MEMBERS), node, "sequencer", components);
-        if (members.size() == 1) {
-            awaitCreation(own, joining, components);
-        }
-        startWarmUp(configuration);
-        try {
-            final String bindHost =
-                    OwnAddress.bindHost(configuration, members.get(node).host());
-            final ClusterTimings timings = ClusterTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT));
-            final SequencerConfig config = configured(
-                    SequencerConfig.of(node, members, StorageConfig.of(own, aeronDirectory, 1), timings, keys)
-                            .withNode(base -> base.boundTo(bindHost)
-                                    .with(joining.topology().with(sealing)))
-                            .with(admission)
-                            .with(joining.bootstrapObstacle()),
-                    configuration,
-                    thread -> thread == ClusterThread.DRIVER
-                            ? UnusedCounters.freeingBefore(threads.named(thread.label()), aeronDirectory)
-                            : threads.named(thread.label()));
-            final SequencerNode launched = components.add(SequencerNode.launch(
-                    withLogBudget(config, configuration),
-                    new Listener(components.listener(), guard, joining.isHost(), true)));
-            DriverFiles.watchOwn(aeronDirectory, launched::isRunning, components);
+            final List<SequencerConfig> configs = configs();
+            if (plan.preset() != Preset.EMBEDDED) {
+                SharedMemory.require(
+                        configs.stream().map(SequencerConfig::aeronDirectory).toList());
+            }
+            final NodeGuard guard = awaitGuard(configs);
+            startWarmUp();
+            // Without syncs, power loss takes the end of the log, and the operator has accepted that.
+            final Listener listener =
+                    new Listener(components.listener(), guard, plan.preset() == Preset.SERVER, isSynced());
+            running.addAll(SequencerCluster.launch(sealed(configs), listener).nodes());
+            components.<AutoCloseable>add(this::stop);
+            for (int i = 0; i < configs.size(); i++) {
+                DriverFiles.watchOwn(configs.get(i).aeronDirectory(), running.get(i)::isRunning, components);
+            }
             guard.keepOriginal(components);
             guard.stopAtProof(components);
-            return launched;
         } catch (final CorruptFileException damaged) {
             throw new AssemblyException(FailureKind.DAMAGED, SequencerNode.describe(damaged));
         } catch (final DirectoryInUseException inUse) {
             throw new AssemblyException(FailureKind.INVALID, inUse.getMessage());
         } catch (final UncheckedIOException unusable) {
-            throw unusable(directory, unusable);
+            throw new AssemblyException(
+                    FailureKind.INVALID,
+                    "cannot use the sequencer directory: dir=" + directory + " reason=" + FailureText.describe(unusable)
+                            + "; make sure that it is a writable directory, or choose another one with --dir");
         } catch (final IllegalArgumentException invalid) {
             throw new AssemblyException(
                     FailureKind.INVALID,
-                    "invalid sequencer configuration: " + invalid.getMessage() + "; see sequencer.members and --node");
+                    plan.node().isEmpty()
+                            ? "cannot use the sequencer directory: " + invalid.getMessage()
+                            : "invalid sequencer configuration: " + invalid.getMessage()
+                                    + "; see sequencer.members and --node");
         }
     }
 
-    /** A node that is its whole cluster asks no other, and so would take any empty directory for a new one. */
-    private static void awaitCreation(final Path node, final Joining joining, final Components components) {
-        String reported = "";
-        while (!NodeGuard.hasLog(node)) {
-            final String obstacle = joining.bootstrapObstacle().get();
-            if (obstacle.isEmpty()) {
-                return;
-            }
-            if (!obstacle.equals(reported)) {
-                reported = obstacle;
-                components.listener().onBackgroundEvent(Event.info("this host " + obstacle));
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CREATION_POLL_MS));
-            components.checkDuringStartUp();
+    /**
+     * Waits without limit until the node of {@code --node} is ready, or else for a leader.
+     *
+     * @throws AssemblyException UNREACHABLE if all nodes run here, and elect no leader
+     */
+    public void awaitReady() {
+        if (plan.node().isEmpty()) {
+            awaitLeader();
+            return;
         }
-    }
-
-    /** It runs beside the recovery and the election, and nothing waits for it. */
-    private static void startWarmUp(final Configuration configuration) {
-        if (configuration.get(Settings.GATEWAY_WARM_UP) > 0) {
-            final Thread thread = new Thread(ServiceWarmUp::run, "seq-warm-up");
-            thread.setDaemon(true);
-            thread.start();
-        }
-    }
-
-    private static List<MemberAddress> members(final Configuration configuration) {
-        try {
-            return configuration.get(Settings.SEQUENCER_MEMBERS).stream()
-                    .map(Sequencers::member)
-                    .toList();
-        } catch (final IllegalArgumentException invalid) {
-            throw new ConfigurationException("sequencer.members is invalid: " + invalid.getMessage()
-                    + "; each node uses " + MemberAddress.PORTS + " consecutive ports");
-        }
-    }
-
-    /** Returns the addresses of this process's nodes: as configured, or else on reserved loopback ports. */
-    private static List<MemberAddress> localMembers(final Configuration configuration, final Components components) {
-        final List<MemberAddress> members = members(configuration);
-        for (int node = 0; node < members.size(); node++) {
-            requirePorts(
-                    members,
-                    node,
-                    Optional.empty(),
-                    "; this command runs every node here: unset sequencer.members, or run `sequencer --node` on each host");
-        }
-        if (!members.isEmpty()) {
-            return members;
-        }
-        final int nodes = configuration.get(Settings.SEQUENCER_NODES).count();
-        final int first = components
-                .add(PortReservation.udp("localhost", nodes * MemberAddress.PORTS))
-                .first();
-        return MemberAddress.inARow("localhost", first, nodes);
-    }
-
-    private static void awaitLeader(final SequencerCluster cluster, final Components components) {
-        final List<SequencerNode> nodes = cluster.nodes();
-        if (!await(
-                () -> nodes.stream().anyMatch(node -> node.isLeader() && isReady(node)),
-                LEADER_TIMEOUT_MS,
-                components)) {
-            throw new AssemblyException(
-                    FailureKind.UNREACHABLE,
-                    "the sequencer did not elect a leader in time: nodes=" + nodes.size() + " waitedMs="
-                            + LEADER_TIMEOUT_MS);
-        }
-    }
-
-    /** Waits without limit until a node of {@link #startNode} is ready. */
-    public static void awaitReady(
-            final SequencerNode node, final Configuration configuration, final Components components) {
-        final MemberAddress own = members(configuration).get(node.memberId());
+        final SequencerNode node = running.getFirst();
+        final MemberAddress own = members.get(node.memberId());
         NodeState reported = NodeState.READY;
-        while (!await(() -> isReady(node), FIREWALL_HINT_MS, components)) {
+        while (!components.await(() -> node.readiness() == NodeState.READY, HINT_INTERVAL)) {
             if (node.readiness() != reported) {
                 reported = node.readiness();
                 components
@@ -371,97 +175,152 @@ public final class Sequencers {
         }
     }
 
-    private static boolean isReady(final SequencerNode node) {
-        return node.readiness() == NodeState.READY;
+    /** Reports whether the sequencer requires a login. */
+    public void reportLogins() {
+        Admissions.report(login, components.listener());
     }
 
-    private static boolean await(final BooleanSupplier condition, final long timeoutMs, final Components components) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        while (!condition.getAsBoolean()) {
-            components.checkDuringStartUp();
-            if (System.nanoTime() - deadlineNs > 0) {
-                return false;
+    /** Returns the endpoints of all nodes for clients. */
+    public String ingressEndpoints() {
+        return MemberAddress.ingressEndpoints(members);
+    }
+
+    /** Returns the node of {@code --node} while it runs. */
+    public Optional<SequencerNode> node() {
+        return running.stream().findFirst();
+    }
+
+    /** Publishes the sequencer's IPC address to the clients of a media driver, if it has only one node. */
+    public void publishIpc(final String driver) {
+        try {
+            if (members.size() == 1) {
+                SequencerDirectory.publish(driver, ingressEndpoints(), driverOf(0));
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(READY_POLL_MS));
+        } catch (final IOException unwritable) {
+            components
+                    .listener()
+                    .onBackgroundEvent(
+                            Event.info("local clients reach the sequencer over UDP: " + unwritable.getMessage()));
         }
-        return true;
     }
 
-    private static StorageConfig storage(final Configuration configuration, final SequencerConfig node) {
-        final int fileSyncLevel = configuration.get(Settings.SEQUENCER_DURABILITY) == Durability.DISK ? 1 : 0;
-        return StorageConfig.of(node.directory(), node.aeronDirectory(), fileSyncLevel);
+    /** Waits for a leader among the nodes here, and stops it. */
+    public void stopLeader() {
+        final SequencerNode leader = awaitLeader();
+        running.remove(leader);
+        leader.close();
     }
 
-    private static SequencerConfig configured(
-            final SequencerConfig config,
-            final Configuration configuration,
-            final Function<ClusterThread, ThreadFactory> threads) {
-        final ThreadingConfig threading =
-                new ThreadingConfig(configuration.get(Settings.SEQUENCER_IDLE), threads, UnaryOperator.identity());
-        final long snapshotLength = configuration.get(Settings.SEQUENCER_SNAPSHOT_LENGTH);
-        return config.withNode(
-                        node -> node.with(threading).with(node.maintenance().withSnapshotLength(snapshotLength)))
+    /** Stops the running nodes, and keeps their logs. */
+    public void stop() {
+        CloseHelper.quietCloseAll(running.reversed());
+        running.clear();
+    }
+
+    /** Returns the configurations of the nodes that run here. */
+    public List<SequencerConfig> configs() {
+        final PinnedThreads threads = threads();
+        return plan.ownOf(members.size()).stream()
+                .map(id -> config(id, threads))
+                .toList();
+    }
+
+    private SequencerConfig config(final int id, final PinnedThreads threads) {
+        final boolean isDeployed = plan.node().isPresent();
+        final Path driver = driverOf(id);
+        final ThreadingConfig threading = new ThreadingConfig(
+                configuration.get(Settings.SEQUENCER_IDLE),
+                thread -> isDeployed && thread == ClusterThread.DRIVER
+                        ? UnusedCounters.freeingBefore(threads.named(thread.label()), driver)
+                        : threads.named(thread.label()),
+                UnaryOperator.identity());
+        final MaintenanceConfig maintenance = MaintenanceConfig.DEFAULT
+                .withSnapshotLength(configuration.get(Settings.SEQUENCER_SNAPSHOT_LENGTH))
+                .withLogBudget(configuration.get(Settings.SEQUENCER_LOG_BUDGET));
+        final ClusterTimings timings = isDeployed
+                ? ClusterTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT))
+                : ClusterTimings.embedded();
+        final StorageConfig storage = StorageConfig.of(directory.resolve("node" + id), driver, isSynced() ? 1 : 0);
+        final SealKey.Source source = keys.<SealKey.Source>map(file -> file::all).orElseGet(SealKey.Source::of);
+ final SequencerConfig config = SequencerConfig.of(id, members, storage, timings, source)
+                .withNode(node -> node.with(threading).with(maintenance))
+                .with(login)
                 .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
                 .withFeatureLevelMax(
                         configuration.get(Settings.SEQUENCER_FEATURE_LEVEL).orElse(FeatureLevel.SUPPORTED));
+        // Where all nodes run here, the guard has decided about a new cluster before they start.
+        return isDeployed ? config.with(bootstrap) : config;
     }
 
-    private static SequencerConfig withLogBudget(final SequencerConfig config, final Configuration configuration) {
-        final long budget = configuration.get(Settings.SEQUENCER_LOG_BUDGET);
-        return config.withNode(node -> node.with(node.maintenance().withLogBudget(budget)));
-    }
-
-    private static PinnedThreads threads(final Configuration configuration) {
-        final Map<String, String> spinning = new LinkedHashMap<>();
-        if (configuration.get(Settings.SEQUENCER_IDLE) == IdlePolicy.SPIN) {
-            EnumSet.range(ClusterThread.DRIVER, ClusterThread.SERVICE)
-                    .forEach(thread -> spinning.put(thread.label(), "sequencer.idle=spin"));
+    /** This may store that the cluster is sealed, so it follows the decision to start. */
+    private List<SequencerConfig> sealed(final List<SequencerConfig> configs) {
+        if (plan.node().isEmpty()) {
+            return configs;
         }
-        return PinnedThreads.of(
-                configuration, Settings.SEQUENCER_CORES, ClusterThread.LABELS, spinning, Processors.ofMachine());
+        final Sealing sealing = StoredSealing.open(configuration, keys, plan.directory(), StoredSealing.Role.SEQUENCER);
+        return List.of(configs.getFirst().withNode(node -> node.with(topology.with(sealing))));
     }
 
-    /** A node that cannot bind its ports would start, but never join the others. */
-    private static void requirePorts(
-            final List<MemberAddress> members, final int node, final Optional<String> bindHost, final String advice) {
-        if (members.isEmpty()) {
-            throw new AssemblyException(
-                    FailureKind.INVALID,
-                    "sequencer.members is not set: --node needs the addresses of all nodes, in order;"
-                            + " pass --set sequencer.members=a:9000,b:9000,c:9000 or set it in the --config file");
+    private Path driverOf(final int id) {
+        final SharedMemory memory = SharedMemory.of(configuration);
+        return plan.node().isPresent()
+                ? memory.deployedNode(directory, id)
+                : Path.of(memory.embeddedNodes(directory) + "-node" + id);
+    }
+
+    private boolean isSynced() {
+        return plan.node().isPresent() || configuration.get(Settings.SEQUENCER_DURABILITY) == Durability.DISK;
+    }
+
+    private NodeGuard awaitGuard(final List<SequencerConfig> configs) {
+        final NodeGuard guard;
+        if (plan.node().isPresent()) {
+            final String remedy = plan.preset() == Preset.SERVER ? NodeGuard.RESTORE : NodeGuard.REBUILD;
+            guard = new NodeGuard(List.of(configs.getFirst().directory()), remedy);
+        } else {
+
+            guard = guardOfAll(directory);
         }
-        if (node < 0 || node >= members.size()) {
-            throw new AssemblyException(
-                    FailureKind.INVALID,
-                    "no such node: --node " + node + " nodes=" + members.size()
-                            + "; nodes are numbered from 0 in the order of sequencer.members");
+        if (plan.floor().equals(Floor.NOTHING_LOST)) {
+            guard.acceptCopies();
         }
-        final MemberAddress own = members.get(node);
-        for (int port = own.ingressPort(); port < own.ingressPort() + MemberAddress.PORTS; port++) {
-            try {
-                new DatagramSocket(new InetSocketAddress(bindHost.orElse(own.host()), port)).close();
-            } catch (final IOException taken) {
-                throw new AssemblyException(
-                        FailureKind.INVALID,
-                        "cannot bind a sequencer port: node=" + node + " endpoint=" + own.host() + ":" + port
-                                + bindHost.map(host -> " bind.address=" + host).orElse("")
-                                + " reason=" + taken.getMessage() + "; a node needs " + MemberAddress.PORTS
-                                + " consecutive UDP ports on this host, starting at its port in sequencer.members"
-                                + advice);
-            }
+        guard.awaitStart(plan, MemberAddresses.SEQUENCER, bootstrap, components);
+        return guard;
+    }
+
+    private SequencerNode awaitLeader() {
+        final Optional<SequencerNode> leader =
+                running.size() > members.size() / 2 ? components.find(this::leader, LEADER_TIMEOUT) : Optional.empty();
+        return leader.orElseThrow(() -> new AssemblyException(
+                FailureKind.UNREACHABLE,
+                "the sequencer did not elect a leader in time: nodes=" + members.size() + " running="
+                        + running.size()));
+    }
+
+    private Optional<SequencerNode> leader() {
+        return running.stream()
+                .filter(node -> node.isLeader() && node.readiness() == NodeState.READY)
+                .findFirst();
+    }
+
+    /** It runs beside the recovery and the election, and nothing waits for it. */
+    private void startWarmUp() {
+        if (configuration.get(Settings.GATEWAY_WARM_UP) > 0) {
+            Thread.ofPlatform().name("seq-warm-up").daemon().start(ServiceWarmUp::run);
         }
     }
 
-    private static AssemblyException unusable(final Path directory, final UncheckedIOException reason) {
-        return new AssemblyException(
-                FailureKind.INVALID,
-                "cannot use the sequencer directory: dir=" + directory + " reason=" + FailureText.describe(reason)
-                        + "; make sure that it is a writable directory, or choose another one with --dir");
+    private void requireSharedCores() {
+        if (members.size() > 1 && configuration.get(Settings.SEQUENCER_IDLE) == IdlePolicy.SPIN) {
+            throw new ConfigurationException(
+                    "nodes in one process share their cores and cannot spin: sequencer.idle=spin nodes="
+                            + members.size() + "; use --nodes 1, or one process for each node");
+        }
+        ThreadLayout.requireApart(threads(), configuration);
     }
 
-    private static MemberAddress member(final String endpoint) {
-        final int colon = endpoint.lastIndexOf(':');
-        return MemberAddress.of(endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
+    private PinnedThreads threads() {
+        return PinnedThreads.ofRaftNode(configuration, Settings.SEQUENCER_CORES, Settings.SEQUENCER_IDLE);
     }
 
     /** Passes on the nodes' progress, that a node has stopped, and the evidence of a rollback that is a proof. */

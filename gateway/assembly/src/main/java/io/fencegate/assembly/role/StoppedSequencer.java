@@ -3,13 +3,17 @@ package io.fencegate.assembly.role;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.LayoutCheck;
 import io.fencegate.assembly.directory.PartitionDirectories;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.process.Components;
-import io.fencegate.assembly.secret.Admissions;
 import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.cluster.config.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /** Runs the sequencer of a stopped {@code up} for one command. */
 public final class StoppedSequencer {
@@ -52,14 +56,17 @@ public final class StoppedSequencer {
         components.add(DataDirectory.lock(directory, "up"));
         final SealKeyFile keys = SealKeyFile.configured(configuration)
                 .orElseGet(() -> new SealKeyFile(DataDirectory.sealKey(directory)));
-        final String endpoints = Sequencers.launch(
+        final Plan plan = Plan.of(
+                Preset.SEQUENCER,
                 configuration.with(
                         Map.of(Settings.SEQUENCER_NODES, Long.toString(nodes(directory))), "the data directory"),
-                DataDirectory.sequencer(directory),
-                keys::all,
-                Admissions.ofSequencer(configuration, components),
-                () -> {},
-                components);
+                directory);
+        LayoutCheck.require(plan);
+        final Sequencers sequencer = new Sequencers(
+                plan, Optional.of(keys), () -> new Creation(directory).obstacle(plan), Topology.FIXED, components);
+        sequencer.start();
+        sequencer.awaitReady();
+        final String endpoints = sequencer.ingressEndpoints();
         return configuration.with(
                 Map.of(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints, Settings.CLIENT_AERON_DIRECTORY, ""),
                 "the local sequencer");

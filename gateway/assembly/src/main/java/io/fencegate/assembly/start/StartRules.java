@@ -1,237 +1,101 @@
 package io.fencegate.assembly.start;
 
-import io.fencegate.assembly.start.StartDecision.Ask;
-import io.fencegate.assembly.start.StartDecision.CopyWithoutFloor;
-import io.fencegate.assembly.start.StartDecision.Create;
-import io.fencegate.assembly.start.StartDecision.Drill;
-import io.fencegate.assembly.start.StartDecision.FloorBelowOwnFence;
-import io.fencegate.assembly.start.StartDecision.FloorBelowReportedFence;
-import io.fencegate.assembly.start.StartDecision.FloorForOneMember;
-import io.fencegate.assembly.start.StartDecision.Join;
-import io.fencegate.assembly.start.StartDecision.LeaveToServer;
-import io.fencegate.assembly.start.StartDecision.LostMajority;
-import io.fencegate.assembly.start.StartDecision.NoReadableJournal;
-import io.fencegate.assembly.start.StartDecision.Objected;
-import io.fencegate.assembly.start.StartDecision.Refound;
-import io.fencegate.assembly.start.StartDecision.Register;
-import io.fencegate.assembly.start.StartDecision.Serve;
-import io.fencegate.assembly.start.StartFacts.Directory;
-import io.fencegate.assembly.start.StartFacts.Journal;
-import io.fencegate.assembly.start.StartFacts.Registered;
-import io.fencegate.assembly.start.StartFacts.Request;
-import io.fencegate.assembly.start.StartFacts.Responses;
-import io.fencegate.core.checkin.Objection;
-import io.fencegate.core.checkin.TokenFloors;
-import io.fencegate.journal.Floor;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import static io.fencegate.assembly.start.BootstrapFacts.Decision.ALLOW;
+import static io.fencegate.assembly.start.BootstrapFacts.Decision.REFUSE_DATA_BESIDE_RESTORE;
+import static io.fencegate.assembly.start.BootstrapFacts.Decision.REFUSE_LOG_LOST;
+import static io.fencegate.assembly.start.BootstrapFacts.Decision.REFUSE_NOT_CREATED;
+
+import io.fencegate.assembly.start.LayoutFacts.Content;
+import io.fencegate.assembly.start.LayoutFacts.Kind;
+import io.fencegate.assembly.start.NodeFacts.Node;
+import io.fencegate.assembly.start.NodeFacts.Scope;
+import java.util.Set;
 
 /**
- * Decides whether a gateway may start, and with which token floor. A minority of members that were rolled back is made
- * to copy its data from the others. Whatever else may have lost a fence needs the operator's {@code --floor} or
- * {@code --replace}. In each method, the first rule that applies decides.
+ * Decides whether a data directory may start, for every preset. A start asks in the order of these methods. In each,
+ * the first rule that applies decides. These classes read the facts, and turn a refusal into its error:
  *
- * <p>Deterministic. An instance makes one decision.
+ * <pre>
+ *   LayoutFacts      LayoutCheck
+ *   NodeFacts        NodeGuard
+ *   BootstrapFacts   Creation, HostBootstrap
+ *   StartFacts       GatewayStart
+ * </pre>
+ *
+ * <p>Before that, {@code HostChecks} compares a host of a cluster with the other hosts.
+ *
+ * <p>Deterministic and stateless.
  */
 public final class StartRules {
-    private final Request request;
-    private final Floor given;
-    private final List<Directory> directories;
-    private final Responses responses;
+    private StartRules() {}
 
-    private StartRules(final StartFacts facts) {
-        request = facts.request();
-        given = request.floor();
-        directories = facts.directories();
-        responses = facts.responses();
+    /** Decides whether a directory has the shape that is asked for. Any other would start without its fences or leases. */
+    public static LayoutFacts.Decision decide(final LayoutFacts facts) {
+        final Set<Content> contents = facts.contents();
+        if (contents.contains(Content.SPLIT_PLAN)) {
+            return LayoutFacts.Decision.REFUSE_UNFINISHED_SPLIT;
+        }
+        if (facts.partitions().differs()) {
+            return LayoutFacts.Decision.REFUSE_PARTITION_COUNT;
+        }
+        if (contents.contains(Content.LOST_PARTITION)) {
+            return LayoutFacts.Decision.REFUSE_LOST_PARTITION;
+        }
+        final boolean hasMembers = contents.contains(Content.MEMBER_JOURNAL);
+        if (facts.kind() == Kind.SINGLE && (hasMembers || facts.members().stored() > 0)) {
+            return LayoutFacts.Decision.REFUSE_MEMBERS_AS_SINGLE;
+        }
+        if (facts.kind() == Kind.REPLICATED && contents.contains(Content.PARTIAL_IMPORT)) {
+            return LayoutFacts.Decision.REFUSE_UNFINISHED_IMPORT;
+        }
+        if (facts.kind() == Kind.REPLICATED && contents.contains(Content.SINGLE_JOURNAL) && !hasMembers) {
+            return LayoutFacts.Decision.REFUSE_SINGLE_AS_MEMBER;
+        }
+        if (facts.members().differs()) {
+            return LayoutFacts.Decision.REFUSE_MEMBER_COUNT;
+        }
+        return facts.sequencerNodes().differs() ? LayoutFacts.Decision.REFUSE_NODE_COUNT : LayoutFacts.Decision.FITS;
     }
 
-    /** Returns what to do next. It asks only for a response that the facts do not have yet. */
+    /** Decides about Raft directories, which must not serve an earlier state when no peer is left to notice it. */
+    public static NodeFacts.Decision decide(final NodeFacts facts) {
+        final long logs = facts.nodes().stream().filter(Node::hasLog).count();
+        final long copies = facts.nodes().stream().filter(Node::isCopy).count();
+        if (facts.nodes().stream().anyMatch(Node::isRolledBack)) {
+            return NodeFacts.Decision.REFUSE_ROLLED_BACK;
+        }
+        if (facts.scope() == Scope.ONE_OF_SEVERAL) {
+            // An empty node copies the log of its peers. If none has one, each applies the bootstrap rules.
+            return copies > 0 ? NodeFacts.Decision.AWAIT_MAJORITY : NodeFacts.Decision.START;
+        }
+        if (logs == 0 && !facts.mayBootstrap().getAsBoolean()) {
+            return facts.scope() == Scope.ONLY_NODE
+                    ? NodeFacts.Decision.AWAIT_CREATION
+                    : NodeFacts.Decision.REFUSE_NOT_CREATED;
+        }
+        // Originals find out whether a minority of copies is outdated.
+        return 2 * copies > logs ? NodeFacts.Decision.REFUSE_COPY : NodeFacts.Decision.START;
+    }
+
+    /** Decides whether a new sequencer may form. One that replaces a lost one by mistake grants held locks. */
+    public static BootstrapFacts.Decision decide(final BootstrapFacts facts) {
+        final boolean isCreated = !facts.isFirstNode() || facts.isRequested();
+        return switch (facts.kind()) {
+            case SEQUENCER -> allowIf(isCreated || facts.hasGrantDelay(), REFUSE_NOT_CREATED);
+            case HOST ->
+                facts.hasServed() && !facts.hasGrantDelay() ? REFUSE_LOG_LOST : allowIf(isCreated, REFUSE_NOT_CREATED);
+            case RESTORED_HOST -> ALLOW;
+            case BESIDE_RESTORED_HOST ->
+                allowIf(!facts.hasServed() && !facts.isRequested(), REFUSE_DATA_BESIDE_RESTORE);
+        };
+    }
+
+    /** Decides about a gateway's journals and its token floor. It asks only for a response that the facts lack. */
     public static StartDecision decide(final StartFacts facts) {
-        return new StartRules(facts).decide();
+        return new JournalRules(facts).decide();
     }
 
-    private StartDecision decide() {
-        final List<Integer> founding = indexesOf(directory -> directory.member().isFounding());
-        if (request.replaces() && !founding.isEmpty()) {
-            return newCluster(founding.getFirst());
-        }
-        final boolean isIdentified = any(Directory::isIdentified);
-        if (!any(Directory::hasJournal) && (!isIdentified || request.replaces())) {
-            return request.isUp() ? newJournalOfUp() : new Register(given);
-        }
-        if (!isIdentified) {
-            return new LeaveToServer(given);
-        }
-        if (any(StartRules::isDrill)) {
-            return new Drill(given);
-        }
-        return request.isReplicated() ? members() : single(journalOf(0));
-    }
-
-    private StartDecision newJournalOfUp() {
-        if (request.replaces() && !hasGivenToken()) {
-            return withNewFloor(this::create);
-        }
-        if (!given.isGiven()) {
-            return create(given);
-        }
-        return withRegistered(registered -> {
-            if (given.token() < registered.fenceHighest()) {
-                return new FloorBelowReportedFence(0, given);
-            }
-            // A journal replaces another only with a higher floor, which does no harm if nothing was ever fenced.
-            return given.token() <= registered.floor() ? withNewFloor(this::create) : create(given);
-        });
-    }
-
-    private StartDecision create(final Floor floor) {
-        return new Create(floor, request.isReplicated() && request.replaces());
-    }
-
-    private StartDecision single(final Journal journal) {
-        if (request.replaces() && !given.isGiven() && (journal.isCopy() || journal.isCeilingDamaged())) {
-            return withNewFloor(Serve::new);
-        }
-        if (journal.isCopy() && !given.isGiven()) {
-            return new CopyWithoutFloor();
-        }
-        if (journal.isCopy() && hasFenceAbove(0, given)) {
-            return new FloorBelowOwnFence(0, given);
-        }
-        return withObjections(
-                objections -> objections.isEmpty() ? new Serve(given) : objectedSingle(objections.get(0)));
-    }
-
-    private StartDecision objectedSingle(final Objection objection) {
-        // The operator has asked for a floor before, as by a restore, and it has turned out too low.
-        final boolean isCompleting = request.isUp() && objection == Objection.FLOOR_TOO_LOW;
-        final boolean takesNewFloor =
-                !given.isGiven() && (request.replaces() || isCompleting) && objection != Objection.OVERLAP;
-        return takesNewFloor ? withNewFloor(Serve::new) : new Objected(0);
-    }
-
-    private StartDecision members() {
-        return withObjections(objections -> {
-            final List<Integer> objected = objections.keySet().stream().sorted().toList();
-            final List<Integer> rolledBack = objected.stream()
-                    .filter(index -> objections.get(index) == Objection.ROLLED_BACK
-                            && directories.get(index).member().hasServed())
-                    .toList();
-            final List<Integer> refused = objected.stream()
-                    .filter(index -> !rolledBack.contains(index))
-                    .toList();
-            return members(rolledBack, refused);
-        });
-    }
-
-    private StartDecision members(final List<Integer> rolledBack, final List<Integer> refused) {
-        final int unusable = (int) IntStream.range(0, directories.size())
-                .filter(index -> rolledBack.contains(index) || !canVote(directories.get(index)))
-                .count();
-        // A process with one member does not see the others.
-        final boolean lacksMajority = directories.size() > 1
-                && 2 * unusable > directories.size()
-                && any(directory -> directory.member().hasServed());
-        if (request.replaces() && (!refused.isEmpty() || lacksMajority || hasGivenToken())) {
-            return newClusterFromNewest();
-        }
-        if (!refused.isEmpty()) {
-            return new Objected(refused.getLast());
-        }
-        if (lacksMajority
-                && (!rolledBack.isEmpty() || any(directory -> directory.member().isMarked()))) {
-            return new LostMajority(unusable);
-        }
-        for (final int index : readable()) {
-            final long token = Math.max(
-                    given.token(),
-                    directories.get(index).member().floorPending().getAsLong());
-            if (token > journalOf(index).storedFloor()) {
-                return new FloorForOneMember(index, token);
-            }
-        }
-        return new Join(given, rolledBack);
-    }
-
-    private StartDecision newClusterFromNewest() {
-        return readable().stream()
-                .max(Comparator.comparing(
-                        this::journalOf,
-                        Comparator.comparingLong(Journal::storedFloor)
-                                .thenComparingLong(journal -> journal.position().getAsLong())))
-                .map(this::newCluster)
-                .orElseGet(NoReadableJournal::new);
-    }
-
-    private StartDecision newCluster(final int source) {
-        return hasGivenToken() ? newCluster(source, given) : withNewFloor(floor -> newCluster(source, floor));
-    }
-
-    private StartDecision newCluster(final int source, final Floor floor) {
-        if (hasFenceAbove(source, floor)) {
-            return new FloorBelowOwnFence(source, floor);
-        }
-        return withRegistered(registered -> floor.token() < registered.fenceHighest()
-                ? new FloorBelowReportedFence(source, floor)
-                : new Refound(source, floor));
-    }
-
-    /** Floor 0 claims that no fence is lost, and not that it is above all of them. */
-    private boolean hasFenceAbove(final int index, final Floor floor) {
-        return floor.token() > 0
-                && floor.token() < directories.get(index).fenceHighest().getAsLong();
-    }
-
-    private static boolean canVote(final Directory directory) {
-        return directory.journal().isPresent()
-                && directory.member().hasLog()
-                && !directory.member().isMarked();
-    }
-
-    private static boolean isDrill(final Directory directory) {
-        return directory
-                .journal()
-                .filter(journal -> journal.storedFloor() == TokenFloors.UNREACHABLE)
-                .isPresent();
-    }
-
-    private boolean hasGivenToken() {
-        return given.token() > 0;
-    }
-
-    private Journal journalOf(final int index) {
-        return directories.get(index).journal().orElseThrow();
-    }
-
-    private List<Integer> readable() {
-        return indexesOf(directory -> directory.journal().isPresent());
-    }
-
-    private List<Integer> indexesOf(final Predicate<Directory> condition) {
-        return IntStream.range(0, directories.size())
-                .filter(index -> condition.test(directories.get(index)))
-                .boxed()
-                .toList();
-    }
-
-    private boolean any(final Predicate<Directory> condition) {
-        return directories.stream().anyMatch(condition);
-    }
-
-    private StartDecision withObjections(final Function<Map<Integer, Objection>, StartDecision> rule) {
-        return responses.objections().map(rule).orElse(Ask.OBJECTIONS);
-    }
-
-    private StartDecision withRegistered(final Function<Registered, StartDecision> rule) {
-        return responses.registered().map(rule).orElse(Ask.REGISTERED);
-    }
-
-    private StartDecision withNewFloor(final Function<Floor, StartDecision> rule) {
-        return responses.newFloor().map(rule).orElse(Ask.NEW_FLOOR);
+    private static BootstrapFacts.Decision allowIf(final boolean isAllowed, final BootstrapFacts.Decision refusal) {
+        return isAllowed ? ALLOW : refusal;
     }
 }

@@ -1,2 +1,2 @@
-/** Internal: the rules that decide whether a gateway's directory may start, and with which token floor. No I/O. */
+/** Internal: the rules that decide whether a data directory may start, and with which token floor. No I/O. */
 package io.fencegate.assembly.start;

@@ -42,10 +42,11 @@ public record EventLoops(int count, int first, int own) {
 
     /** Returns those of a process that runs one member of {@code gateway.members}. */
     static EventLoops ofMember(final Configuration configuration, final int id) {
-        if (hasOneCore(configuration)) {
+        final List<String> hosts = hosts(configuration);
+        // The start reports a member that is not listed.
+        if (hasOneCore(configuration) || id < 0 || id >= hosts.size()) {
             return ONE;
         }
-        final List<String> hosts = hosts(configuration);
         final String host = hosts.get(id);
         return new EventLoops(Collections.frequency(hosts, host), Collections.frequency(hosts.subList(0, id), host), 1);
     }

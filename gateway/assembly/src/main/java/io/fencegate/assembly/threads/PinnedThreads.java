@@ -3,7 +3,11 @@ package io.fencegate.assembly.threads;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Setting;
+import io.fencegate.cluster.config.ClusterThread;
+import io.fencegate.cluster.config.IdlePolicy;
 import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
@@ -70,6 +74,17 @@ public final class PinnedThreads {
         });
         requireApart(threads, threads);
         return threads;
+    }
+
+    /** Like {@link #of}, for the threads of a sequencer node or gateway member, which share one idle setting. */
+    public static PinnedThreads ofRaftNode(
+            final Configuration configuration, final Setting<List<Integer>> cores, final Setting<IdlePolicy> idle) {
+        final Map<String, String> spinning = new LinkedHashMap<>();
+        if (configuration.get(idle) == IdlePolicy.SPIN) {
+            EnumSet.range(ClusterThread.DRIVER, ClusterThread.SERVICE)
+                    .forEach(thread -> spinning.put(thread.label(), idle.name() + "=spin"));
+        }
+        return of(configuration, cores, ClusterThread.LABELS, spinning, Processors.ofMachine());
     }
 
     /**

@@ -6,6 +6,8 @@ import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.ThreadsIdle;
 import io.fencegate.assembly.config.ThreadsMode;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Role;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.threads.ProcessThreads.Task;
@@ -20,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -36,13 +37,16 @@ public final class Pinning {
     private final CorePlan plan;
     private final List<Cpu> eventLoops;
     private final ThreadsIdle idle;
+    private final boolean hasGateway;
     private final Set<Integer> configuredCores = new TreeSet<>();
 
     /** Null unless this process runs gateway members. */
     private MemberPinning members;
 
-    private Pinning(final Configuration configuration, final CorePlan plan, final EventLoops loops) {
+    private Pinning(
+            final Configuration configuration, final CorePlan plan, final EventLoops loops, final boolean hasGateway) {
         this.plan = plan;
+        this.hasGateway = hasGateway;
         eventLoops = plan.eventLoops().subList(loops.first(), loops.first() + loops.own());
         idle = configuration.get(Settings.THREADS_IDLE);
         for (final Setting<List<Integer>> setting : List.of(Settings.DRIVER_CORES, Settings.SEQUENCER_CORES)) {
@@ -58,29 +62,26 @@ public final class Pinning {
     }
 
     /**
-     * Plans the layout of all gateways and members that {@code up} runs, without applying it.
+     * Plans the layout of a host's threads, without applying it.
      *
      * @return empty unless {@code threads.mode=pinned}
      * @throws ConfigurationException if this host lacks the cores for the configuration
      */
-    public static Optional<Pinning> of(final Configuration configuration) {
-        return of(configuration, EventLoops.ofProcess(configuration));
-    }
-
-    /** Like {@link #of(Configuration)}, for a process that runs one unreplicated gateway. */
-    public static Optional<Pinning> ofSingle(final Configuration configuration) {
-        return of(configuration, EventLoops.ONE);
-    }
-
-    /** Like {@link #of(Configuration)}, for a process that runs member {@code id} of {@code gateway.members}. */
-    public static Optional<Pinning> ofMember(final Configuration configuration, final int id) {
-        return of(configuration, EventLoops.ofMember(configuration, id));
-    }
-
-    private static Optional<Pinning> of(final Configuration configuration, final EventLoops loops) {
-        return configuration.get(Settings.THREADS_MODE) == ThreadsMode.PINNED
-                ? Optional.of(new Pinning(configuration, plan(configuration, loops.count()), loops))
-                : Optional.empty();
+    public static Optional<Pinning> of(final Plan host) {
+        final Configuration configuration = host.configuration();
+        if (configuration.get(Settings.THREADS_MODE) != ThreadsMode.PINNED) {
+            return Optional.empty();
+        }
+        if (!host.runs(Role.GATEWAY)) {
+            return besideGateway(configuration);
+        }
+        final EventLoops loops;
+        if (host.node().isPresent()) {
+            loops = EventLoops.ofMember(configuration, host.node().getAsInt());
+        } else {
+            loops = host.preset().isWholeDeployment() ? EventLoops.ofProcess(configuration) : EventLoops.ONE;
+        }
+        return Optional.of(new Pinning(configuration, plan(configuration, loops.count()), loops, true));
     }
 
     /** Plans the layout for this host. The event loops get {@code threads.cores}, if that is set. */
@@ -125,11 +126,6 @@ public final class Pinning {
                                 + " " + setting + "; list " + count + " different cores or leave it empty");
     }
 
-    /** Returns what places the members of a process, which changes nothing if that is not pinned. */
-    public static UnaryOperator<MemberConfig> placement(final Optional<Pinning> pinning) {
-        return member -> pinning.map(layout -> layout.place(member)).orElse(member);
-    }
-
     /** Returns the configuration of a gateway member whose event loop takes this process's next core. */
     public MemberConfig place(final MemberConfig member) {
         if (members == null) {
@@ -145,22 +141,17 @@ public final class Pinning {
      * @throws AssemblyException INVALID if a thread cannot be moved
      */
     public String apply() {
+        if (!hasGateway) {
+            return apply(tasks -> tasks.stream().noneMatch(this::isEventLoop));
+        }
         if (members == null) {
             return apply(tasks -> tasks.stream().anyMatch(this::isEventLoop));
         }
         return apply(tasks -> members.areAllPinned());
     }
 
-    /**
-     * Plans for a driver or a sequencer, which stays off the cores that a pinned gateway with the same settings takes.
-     *
-     * @return empty unless {@code threads.mode=pinned} and this process has a choice of cores
-     * @throws ConfigurationException if the settings for cores conflict
-     */
-    public static Optional<Pinning> besideGateway(final Configuration configuration) {
-        if (configuration.get(Settings.THREADS_MODE) != ThreadsMode.PINNED) {
-            return Optional.empty();
-        }
+    /** Stays off the cores that a pinned gateway with the same settings takes, if this process has a choice of cores. */
+    private static Optional<Pinning> besideGateway(final Configuration configuration) {
         final boolean isReplicated = Settings.isReplicated(configuration);
         final EventLoops loops = isReplicated ? EventLoops.ofHost(configuration) : EventLoops.ONE;
         final List<Integer> cores = chosenCores(configuration, loops.count());
@@ -170,12 +161,7 @@ public final class Pinning {
         } catch (final IllegalArgumentException confinedByOperator) {
             return Optional.empty();
         }
-        return Optional.of(new Pinning(configuration, plan, loops));
-    }
-
-    /** Like {@link #apply()}, for a process without an event loop. */
-    public String keepOffEventLoopCore() {
-        return apply(tasks -> tasks.stream().noneMatch(this::isEventLoop));
+        return Optional.of(new Pinning(configuration, plan, loops, false));
     }
 
     private String apply(final Predicate<List<Task>> hasItsEventLoops) {

@@ -1,6 +1,7 @@
 package io.fencegate.assembly.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Settings are parsed, validated and frozen before anything is built. */
 class ConfigurationTest {
@@ -229,6 +232,25 @@ class ConfigurationTest {
                 .collect(Collectors.toSet());
 
         assertEquals(declared, new HashSet<>(Settings.own()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "journal.durability, process, journal.durability=process (file x) does not apply to cluster.members=",
+        "sequencer.nodes, 5, cluster.members lists 3 nodes",
+        "gateway.nodes, 1, gateway.nodes=1 (file x) contradicts cluster.members=",
+        "tokens.issuer, etcd, remove cluster.secret.file"
+    })
+    void aConflictWithAClusterNamesOnlySettingsThatTheUserHasMade(
+            final String name, final String value, final String expected) {
+        final Configuration cluster = ClusterSettings.apply(
+                configured(Map.of("cluster.members", "a,b,c", "cluster.secret.file", "secret", name, value)));
+
+        final String message = assertThrows(ConfigurationException.class, () -> ConfigurationValidator.check(cluster))
+                .getMessage();
+
+        assertTrue(message.contains(expected), message);
+        assertFalse(message.matches(".*(gateway.members|sequencer.members|seal.key.file).*"), message);
     }
 
     private static void assertContradiction(final String expected, final Map<String, String> values) {

@@ -3,11 +3,12 @@ package io.fencegate.assembly.embedded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.role.Gateways;
 import io.fencegate.assembly.role.Sequencers;
-import io.fencegate.cluster.config.MemberAddress;
-import io.fencegate.cluster.config.ThreadingConfig;
-import io.fencegate.cluster.login.LoginConfig;
+import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.config.Topology;
 import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.Partition;
@@ -22,7 +23,7 @@ import io.fencegate.storage.admission.Endpoints;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.session.SessionLimits;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,22 +56,21 @@ class EmbeddedSettingsTest {
     }
 
     @Test
-    void theSequencerHasTheLibrarysDefaults() {
-        final List<MemberAddress> nodes = List.of(MemberAddress.of("127.0.0.1", 14_002));
-        final Path aeron = Path.of("aeron");
-        final SequencerConfig expected =
-                SequencerConfig.embedded(nodes, DATA, aeron, KEYS).get(0);
+    void theSequencerHasTheLibrarysDefaultsAndItsDriverInTheDirectory() {
+        final Plan plan = EmbeddedSettings.plan(DATA, IssuerRule.SEQUENCER, 1, 1);
+        try (Components components = new Components(() -> false, new ServerFailures())) {
+            final NodeConfig node = new Sequencers(plan, Optional.empty(), () -> "", Topology.FIXED, components)
+                    .configs()
+                    .getFirst()
+                    .node();
+            final NodeConfig expected = SequencerConfig.embedded(node.members(), DATA, DATA, KEYS)
+                    .getFirst()
+                    .node();
 
-        final List<SequencerConfig> configs = Sequencers.configs(
-                EmbeddedSettings.of(IssuerRule.SEQUENCER), nodes, DATA, aeron, KEYS, LoginConfig.ANONYMOUS);
-
-        // Thread factories are equal only to themselves.
-        assertEquals(
-                expected,
-                configs.get(0)
-                        .withNode(node -> node.with(new ThreadingConfig(
-                                node.threading().idlePolicy(),
-                                expected.node().threading().factories(),
-                                node.threading().idleDecorator()))));
+            assertEquals(expected.timings(), node.timings());
+            assertEquals(expected.storage().fileSyncLevel(), node.storage().fileSyncLevel());
+            assertEquals(expected.threading().idlePolicy(), node.threading().idlePolicy());
+            assertEquals(DATA.toAbsolutePath(), node.storage().aeronDirectory().getParent());
+        }
     }
 }

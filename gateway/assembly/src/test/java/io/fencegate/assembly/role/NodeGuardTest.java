@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.RecordingListener;
@@ -39,7 +43,7 @@ class NodeGuardTest {
     @Test
     void aStopKeepsTheOriginalAndOutdatesItsEarlierContents() throws IOException {
         components.close();
-        assertDoesNotThrow(guard::requireCurrent);
+        assertDoesNotThrow(this::start);
 
         Files.write(origin, Files.readAllBytes(copy));
 
@@ -55,9 +59,15 @@ class NodeGuardTest {
         assertIsCopy();
     }
 
+    private void start() {
+        final Plan plan = Plan.of(Preset.SEQUENCER, Configuration.of(Settings.own(), List.of()), node);
+        guard.awaitStart(
+                plan, MemberAddresses.SEQUENCER, () -> "", new Components(() -> false, new RecordingListener()));
+    }
+
     private void assertIsCopy() {
         final String message =
-                assertThrows(AssemblyException.class, guard::requireCurrent).getMessage();
+                assertThrows(AssemblyException.class, this::start).getMessage();
         assertTrue(message.startsWith("this directory is a copy"), message);
     }
 }

@@ -1,4 +1,4 @@
-package io.fencegate.app.server;
+package io.fencegate.assembly.host;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -22,7 +22,7 @@ import java.util.OptionalInt;
  *
  * <p>Thread-safe. A caller that decides on a change holds this object's lock; the queries never wait for it.
  */
-final class Host implements AutoCloseable {
+final class ClusterHost implements AutoCloseable {
     private final HostSetup setup;
     private final Optional<Pinning> pinning;
     private final Optional<HostProxy> proxy;
@@ -39,7 +39,7 @@ final class Host implements AutoCloseable {
     private boolean isClosed;
 
     /** Completes a change that a crash has interrupted, and starts nothing. */
-    Host(
+    ClusterHost(
             final HostSetup setup,
             final Optional<Pinning> pinning,
             final Optional<HostProxy> proxy,

@@ -1,4 +1,4 @@
-package io.fencegate.assembly.role;
+package io.fencegate.assembly.directory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,9 +7,10 @@ import io.fencegate.assembly.config.ClusterSize;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.Source;
-import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.report.AssemblyException;
-import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.cluster.membership.Membership;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,12 +59,16 @@ class SequencerSizeTest {
         Files.writeString(Files.createDirectories(clusterOf(0)).resolve(Membership.FILE_NAME), "damaged");
 
         assertEquals(3, choose());
-        assertThrows(CorruptFileException.class, this::start);
+        assertEquals(
+                FailureKind.DAMAGED,
+                assertThrows(AssemblyException.class, this::start).kind());
     }
 
     private int start(final String... settings) {
         final int nodes = choose(settings);
-        SequencerSize.requireSame(DataDirectory.sequencer(directory), nodes);
+        final Configuration chosen =
+                Configuration.of(Settings.own(), List.of(Source.texts("test", List.of("sequencer.nodes=" + nodes))));
+        LayoutCheck.require(Plan.of(Preset.UP, chosen, directory));
         return nodes;
     }
 

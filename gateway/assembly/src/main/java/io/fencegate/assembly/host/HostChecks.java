@@ -1,8 +1,16 @@
-package io.fencegate.app.server;
+package io.fencegate.assembly.host;
 
+import io.fencegate.assembly.config.ClusterSecret;
+import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.init.HostBootstrap;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.registry.Site;
+import io.fencegate.assembly.report.Event;
+import io.fencegate.assembly.restore.OldHostCheck;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusQuery;
 import io.fencegate.client.connection.address.StatusReport;
@@ -21,6 +29,31 @@ final class HostChecks {
 
     private HostChecks() {}
 
+    /** Makes all checks, and has the one for a restored cluster repeated while the host runs. */
+    static void run(final HostSetup setup, final Components components) {
+        final Configuration configuration = setup.configuration();
+        final List<String> members = configuration.get(Settings.SEQUENCER_MEMBERS);
+        final HostFiles files = new HostFiles(setup.directory());
+        OldHostCheck.start(
+                new Site(configuration, setup.directory(), setup.plan().node()),
+                () -> files.slot().map(slot -> slot.list().members()).orElse(members),
+                components);
+        if (!setup.listedHosts().isEmpty() && !setup.listedHosts().equals(members)) {
+            final String reason = files.slot().isEmpty()
+                    ? "the cluster keeps its hosts until you run fencegate server resize"
+                    : "the stored list takes the place of --members";
+            setup.listener().onEvent(Event.notice(reason + ": members={}", String.join(",", members)));
+        }
+        final List<StatusReport> others = askOthers(members, setup.node());
+        if (files.slot().isEmpty()) {
+            requireSameOrder(members, others);
+            requireOwnData(setup.directory(), setup.node());
+        }
+        if (!new HostBootstrap(configuration, setup.directory(), setup.node()).isMember()) {
+            requireSameSecret(ClusterSecret.fingerprint(configuration), others);
+        }
+    }
+
     /** A host would otherwise ignore that data, and commands would take it for the host's. */
     static void requireOwnData(final Path directory, final int node) {
         final Path members = GatewayDirectory.member(directory, node).getParent();
@@ -36,7 +69,7 @@ final class HostChecks {
     }
 
     /** Returns the reports of the other hosts that run. Of two that start together, at least one sees the other. */
-    static List<StatusReport> askOthers(final List<String> members, final int node) {
+    private static List<StatusReport> askOthers(final List<String> members, final int node) {
         final List<CompletableFuture<StatusReport>> queries = new ArrayList<>();
         for (int other = 0; other < members.size(); other++) {
             if (other != node) {

@@ -1,13 +1,13 @@
-package io.fencegate.assembly.role;
+package io.fencegate.assembly.directory;
 
 import io.fencegate.assembly.config.ClusterSize;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.membership.Membership;
+import io.fencegate.sequencer.SequencerNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,8 +35,8 @@ public final class SequencerSize {
         final Path state = DataDirectory.sequencer(directory);
         final int stored;
         try {
-            stored = storedIn(state);
-        } catch (final CorruptFileException | UncheckedIOException | AssemblyException reportedByTheStart) {
+            stored = storedIn(directory);
+        } catch (final AssemblyException reportedByTheStart) {
             return configuration;
         }
         if (stored == 0) {
@@ -51,20 +51,9 @@ public final class SequencerSize {
         return configuration.with(Map.of(Settings.SEQUENCER_NODES, Integer.toString(nodes)), origin);
     }
 
-    /** Throws if a sequencer's directory has another number of nodes. */
-    static void requireSame(final Path directory, final int nodes) {
-        final int before = storedIn(directory);
-        if (before != 0 && before != nodes) {
-            throw new AssemblyException(
-                    FailureKind.INVALID,
-                    "the sequencer in this directory was created with a different number of nodes: directory="
-                            + directory + " nodes=" + before + " asked=" + nodes + "; use --nodes " + before
-                            + " or another --dir");
-        }
-    }
-
-    /** Returns 0 if there is no node. */
-    private static int storedIn(final Path directory) {
+    /** Returns 0 if the data directory has no node. */
+    static int storedIn(final Path data) {
+        final Path directory = DataDirectory.sequencer(data);
         if (!Files.isDirectory(directory)) {
             return 0;
         }
@@ -79,7 +68,9 @@ public final class SequencerSize {
                     .map(Membership::members)
                     .findFirst()
                     .orElse(found.size());
-        } catch (final IOException unreadable) {
+        } catch (final CorruptFileException damaged) {
+            throw new AssemblyException(FailureKind.DAMAGED, SequencerNode.describe(damaged));
+        } catch (final IOException | UncheckedIOException unreadable) {
             throw new AssemblyException(
                     FailureKind.INVALID,
                     "cannot read the directory: dir=" + directory + " reason=" + unreadable.getMessage());
