@@ -34,8 +34,8 @@ public final class DemoClient {
     /**
      * Serves requests until standard input ends.
      *
-     * @param args the media driver's directory, the sequencer's endpoints, and either the gateway's channel or the port
-     *     of a {@link NaiveStorage}; then optionally a label; then optionally the name of a ledger to keep
+     * @param args the media driver's directory, the sequencer's endpoints, and either the gateway's channel or the path
+     *     of a file; then optionally a label; then optionally the name of a ledger to keep
      * @throws IOException if the storage is unreachable
      */
     public static void main(final String[] args) throws IOException, InterruptedException {
@@ -47,7 +47,7 @@ public final class DemoClient {
         config = config.withTimeouts(callTimeoutNs, ClientConfig.ATTEMPT_TIMEOUT_DEFAULT_NS, callTimeoutNs);
         try (FencegateClient client = FencegateClient.connect(config);
                 DemoStorage storage =
-                        isFenced ? fenced(client, args) : new UnfencedStorage(Integer.parseInt(args[2]))) {
+                        isFenced ? fenced(client, args) : new UnfencedStorage(args[2])) {
             System.out.println(LineMessage.of("ready").with("clientId", String.format("%016x", client.clientId())));
             new DemoClient(client, storage).serve();
         }

@@ -45,7 +45,7 @@ final class ScenarioSteps {
         this.driver = driver;
     }
 
-    /** Starts both clients. {@code storage} is the gateway's channel, or the port of a {@link NaiveStorage}. */
+    /** Starts both clients. {@code storage} is the gateway's channel, or the path of a file. */
     void startClients(final String storage) {
         final String aeronDirectory = driver.endpoint(Settings.CLIENT_AERON_DIRECTORY);
         final String endpoints = sequencer.endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);

@@ -7,9 +7,7 @@ import io.fencegate.app.process.ServerProcess;
 import io.fencegate.app.process.WorkerProcess;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
-import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.journal.JournalVerifier;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -79,18 +77,11 @@ final class TakeoverScenario {
     }
 
     private void start() {
-        final Path key = DataDirectory.sealKey(deployment.directory());
-        SealKeyFile.create(key);
-        final String sealKey = Settings.SEAL_KEY_FILE.name() + "=\"" + key + '"';
-        final ServerProcess sequencer = deployment.startNewSequencer("--nodes", "1", "--set", sealKey);
-        report.step("sequencer", "started, pid=" + sequencer.process().pid());
-        final ServerProcess driver = deployment.startServer("driver", "driver");
-        final ServerProcess gateway = deployment.startServer("gateway", "gateway", "--floor", "0", "--set", sealKey);
-        report.step("gateway", "started, pid=" + gateway.process().pid());
-
-        final String aeron = driver.endpoint(Settings.CLIENT_AERON_DIRECTORY);
-        final String endpoints = sequencer.endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
-        final String channel = gateway.endpoint(Settings.CLIENT_GATEWAY_CHANNEL);
+        final ServerProcess up = deployment.startServer("up", "up");
+        report.step("gateway", "started with a sequencer, pid=" + up.process().pid());
+        final String aeron = up.endpoint(Settings.CLIENT_AERON_DIRECTORY);
+        final String endpoints = up.endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
+        final String channel = up.endpoint(Settings.CLIENT_GATEWAY_CHANNEL);
         clientA = deployment.startWorker("client A", DemoClient.class, aeron, endpoints, channel, "client A", RESOURCE);
         clientB = deployment.startWorker("client B", DemoClient.class, aeron, endpoints, channel, "client B", RESOURCE);
         report.step(

@@ -3,7 +3,6 @@ package io.fencegate.app.demo;
 import io.fencegate.app.process.LineMessage;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.app.process.ServerProcess;
-import io.fencegate.app.process.WorkerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,14 +25,11 @@ final class UnfencedScenario {
 
     void run() {
         report.title("The same two clients and lock service, but with storage that does not check tokens.");
-        final ServerProcess sequencer = deployment.startNewSequencer();
-        final ServerProcess driver = deployment.startServer("driver", "driver");
+        final ServerProcess up = deployment.startServer("up", "up");
         final Path file = deployment.directory().resolve(ScenarioSteps.RESOURCE + ".txt");
-        final WorkerProcess storage = deployment.startWorker("storage", NaiveStorage.class, file.toString());
-        report.step("storage", "file server started, pid=" + storage.process().pid() + "; it accepts every write");
-
-        final ScenarioSteps steps = new ScenarioSteps(deployment, report, sequencer, driver);
-        steps.startClients(storage.ready().text("port"));
+        report.step("storage", "is a shared file, which accepts every write");
+        final ScenarioSteps steps = new ScenarioSteps(deployment, report, up, up);
+        steps.startClients(file.toString());
         steps.runFirstHolder();
         steps.runSecondHolder();
         final LineMessage late = steps.resumeFirstHolder();

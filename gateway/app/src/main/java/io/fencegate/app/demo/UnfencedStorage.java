@@ -2,59 +2,42 @@ package io.fencegate.app.demo;
 
 import io.fencegate.app.process.LineMessage;
 import io.fencegate.core.grant.Grant;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import org.agrona.CloseHelper;
 
 /**
- * The client of a {@link NaiveStorage}. Like any program with an open file, it continues at the offset after its own
- * last write.
+ * A shared file, which cannot detect that a lease has ended. Like any program with an open file, a client continues at
+ * the offset after its own last write.
  *
  * <p>Not thread-safe.
  */
 final class UnfencedStorage implements DemoStorage {
-    /** The length of each line, including its line feed. Equal lengths make an overwritten line easy to see. */
-    static final int LINE_LENGTH = 48;
+    /** Equal lengths make an overwritten line easy to see. */
+    private static final String LINE_FORMAT = "%-47s%n";
 
-    private final Socket socket;
-    private final DataInputStream in;
-    private final DataOutputStream out;
-    private long offset;
+    private final RandomAccessFile file;
 
-    UnfencedStorage(final int port) throws IOException {
-        socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        in = new DataInputStream(socket.getInputStream());
-        out = new DataOutputStream(socket.getOutputStream());
+    UnfencedStorage(final String path) throws IOException {
+        file = new RandomAccessFile(path, "rw");
     }
 
     @Override
     public LineMessage open(final Grant grant) throws IOException {
-        offset = call(NaiveStorage.END, new byte[0]);
-        return LineMessage.of("opened").with("offset", offset);
+        file.seek(file.length());
+        return LineMessage.of("opened");
     }
 
     @Override
     public LineMessage write(final String text) throws IOException {
-        final String line = String.format("%-" + (LINE_LENGTH - 1) + "s%n", text);
-        final long written = offset;
-        offset = call(offset, line.getBytes(StandardCharsets.UTF_8));
-        return LineMessage.of("accepted").with("verdict", "written").with("offset", written);
+        final long offset = file.getFilePointer();
+        file.write(String.format(LINE_FORMAT, text).getBytes(StandardCharsets.UTF_8));
+        return LineMessage.of("accepted").with("offset", offset);
     }
 
     @Override
     public void close() {
-        CloseHelper.closeAll(in, out, socket);
-    }
-
-    private long call(final long at, final byte[] bytes) throws IOException {
-        out.writeLong(at);
-        out.writeInt(bytes.length);
-        out.write(bytes);
-        out.flush();
-        return in.readLong();
+        CloseHelper.close(file);
     }
 }
