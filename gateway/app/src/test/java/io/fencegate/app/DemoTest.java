@@ -20,7 +20,8 @@ class DemoTest {
     @ParameterizedTest
     @Tag("full")
     @CsvSource({"--takeover, All 5 properties held.", "--unfenced, A lock alone did not protect the file."})
-    void aScenarioEndsAsItPromises(final String scenario, final String end, @TempDir final Path directory) throws Exception {
+    void aScenarioEndsAsItPromises(final String scenario, final String end, @TempDir final Path directory)
+            throws Exception {
         try (Spawned demo = Spawned.start(directory, "demo", scenario)) {
             final List<String> lines = new ArrayList<>();
             for (String line = demo.line(); line != null; line = demo.line()) {

@@ -9,6 +9,9 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.directory.LayoutCheck;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.restore.RestoredUp;
 import io.fencegate.cluster.config.PortFinder;
@@ -99,11 +102,14 @@ class GatewayRestoreTest {
     @Test
     void noMemberStartsUntilAnInterruptedRestoreIsRepeated() throws IOException {
         Files.createDirectories(data.resolve(DataDirectory.RESTORE_NEW));
-        assertThrows(AssemblyException.class, () -> GatewayDirectory.requireMember(DEFAULTS, data, 0));
+        assertThrows(
+                AssemblyException.class,
+                () -> LayoutCheck.require(
+                        Plan.of(Preset.GATEWAY, DEFAULTS, data).withNode(0)));
 
         assertPrints(0, "RESTORED", backups + " --node 0 --floor 9");
 
-        GatewayDirectory.requireMember(DEFAULTS, data, 0);
+        LayoutCheck.require(Plan.of(Preset.GATEWAY, DEFAULTS, data).withNode(0));
     }
 
     @Test

@@ -46,8 +46,7 @@ public final class DemoClient {
         final long callTimeoutNs = TimeUnit.SECONDS.toNanos(30);
         config = config.withTimeouts(callTimeoutNs, ClientConfig.ATTEMPT_TIMEOUT_DEFAULT_NS, callTimeoutNs);
         try (FencegateClient client = FencegateClient.connect(config);
-                DemoStorage storage =
-                        isFenced ? fenced(client, args) : new UnfencedStorage(args[2])) {
+                DemoStorage storage = isFenced ? fenced(client, args) : new UnfencedStorage(args[2])) {
             System.out.println(LineMessage.of("ready").with("clientId", String.format("%016x", client.clientId())));
             new DemoClient(client, storage).serve();
         }

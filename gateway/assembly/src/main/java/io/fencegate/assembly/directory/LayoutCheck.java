@@ -87,7 +87,7 @@ public final class LayoutCheck {
     private Set<Content> contents() {
         final boolean isReplicated = kind() == Kind.REPLICATED;
         if (isReplicated) {
- DataDirectory.requireNoRestore(own);
+            DataDirectory.requireNoRestore(own);
             plan.ownOf(plan.gatewayMembers())
                     .forEach(id -> DataDirectory.requireNoBackup(GatewayDirectory.member(own, id)));
         }
@@ -118,7 +118,9 @@ public final class LayoutCheck {
         return DataDirectory.hadJournal(directory)
                 || Files.exists(DataDirectory.sequencer(directory))
                 || IntStream.range(0, partitionsOf(plan))
-                        .mapToObj(index -> PartitionDirectories.of(directory, index)).anyMatch(other -> DataDirectory.hadJournal(other) || Files.exists(DataDirectory.journal(other)));
+                        .mapToObj(index -> PartitionDirectories.of(directory, index))
+                        .anyMatch(
+                                other -> DataDirectory.hadJournal(other) || Files.exists(DataDirectory.journal(other)));
     }
 
     private String textOf(final LayoutFacts.Decision decision, final LayoutFacts facts) {

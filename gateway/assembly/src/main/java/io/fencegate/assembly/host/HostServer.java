@@ -72,8 +72,8 @@ public final class HostServer {
     public ServerEndpoints start(final Optional<Pinning> pinning, final Optional<HostProxy> proxy) {
         // 1. Compare this host with the others, and find its place.
         HostChecks.run(setup, components);
- sealing = StoredSealing.open(setup.configuration(), setup.directory(), Role.SEQUENCER);
- client = new ControlClient(keys, sealing);
+        sealing = StoredSealing.open(setup.configuration(), setup.directory(), Role.SEQUENCER);
+        client = new ControlClient(keys, sealing);
         host = components.add(new ClusterHost(setup, pinning, proxy, components));
         requireMember();
         proxy.ifPresent(HostProxy::check);
@@ -128,8 +128,8 @@ public final class HostServer {
         final ControlHandler handler =
                 components.add(new ControlHandler(host, follower, resize, new Preflight(setup, client), copy));
         final HostPort own = HostPort.parse("member", host.slot().address(), 0);
-        components.add(
-                new ControlServer(bindAddress.orElse(own.host()), own.port(), keys, sealing, handler::handle, setup.listener()));
+        components.add(new ControlServer(
+                bindAddress.orElse(own.host()), own.port(), keys, sealing, handler::handle, setup.listener()));
         components
                 .add(new HostWatch(setup, host, follower, client, handler::idleNs))
                 .start();

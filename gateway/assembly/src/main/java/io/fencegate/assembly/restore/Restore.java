@@ -158,7 +158,8 @@ public final class Restore {
     private void requireReplaceable(final RestoreSource source, final Optional<RestoreSource> own) {
         switch (target) {
             case RestoreTarget.Gateway _ -> {
-                LayoutCheck.require(Plan.of(Preset.GATEWAY, configuration, directory).withNode(site.member()));
+                LayoutCheck.require(
+                        Plan.of(Preset.GATEWAY, configuration, directory).withNode(site.member()));
                 OldHostCheck.requireStopped(configuration, configuration.get(Settings.GATEWAY_MEMBERS), List.of());
             }
             case RestoreTarget.Host host -> {

@@ -147,7 +147,8 @@ public final class GatewayMembers implements LocalGateway {
         final SealKey.Source keys = Gateways.keySource(launch.keys(), listener);
         final Floor floor = launch.checks().beforeStart(configuration, directory, stopped, given);
         final Sealing sealing = StoredSealing.open(configuration, launch.keys(), directory, StoredSealing.Role.GATEWAY);
-        final UnaryOperator<MemberConfig> sealed = config -> launch.placement().apply(config).withSealing(sealing);
+        final UnaryOperator<MemberConfig> sealed =
+                config -> launch.placement().apply(config).withSealing(sealing);
         final SharedMemory memory = SharedMemory.of(configuration);
         if (plan.preset() != Preset.EMBEDDED) {
             SharedMemory.requireForMembers(stopped.stream()

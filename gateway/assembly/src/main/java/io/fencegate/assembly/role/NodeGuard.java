@@ -124,8 +124,8 @@ public final class NodeGuard {
             case REFUSE_COPY -> throw new AssemblyException(FailureKind.INVALID, copyText(copies(), ""));
             case REFUSE_NOT_CREATED ->
                 throw new AssemblyException(FailureKind.INVALID, "the sequencer " + obstacle.get());
- };
- wait.run();
+        };
+        wait.run();
     }
 
     private void awaitCreation(final Supplier<String> obstacle, final Components components) {

@@ -241,8 +241,9 @@ public final class Sequencers {
                 ? ClusterTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT))
                 : ClusterTimings.embedded();
         final StorageConfig storage = StorageConfig.of(directory.resolve("node" + id), driver, isSynced() ? 1 : 0);
-        final SealKey.Source source = keys.<SealKey.Source>map(file -> file::all).orElseGet(SealKey.Source::of);
- final SequencerConfig config = SequencerConfig.of(id, members, storage, timings, source)
+        final SealKey.Source source =
+                keys.<SealKey.Source>map(file -> file::all).orElseGet(SealKey.Source::of);
+        final SequencerConfig config = SequencerConfig.of(id, members, storage, timings, source)
                 .withNode(node -> node.with(threading).with(maintenance))
                 .with(login)
                 .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
