@@ -75,7 +75,8 @@ class ServerSettingsTest {
                 "server --members " + MEMBERS + "|pass --node",
                 "server --members " + MEMBERS + " --node 3|no such member",
                 "server --members " + MEMBERS + " --node 0|pass --secret",
-                "server --members " + MEMBERS + " --node 0 --set journal.durability=disk|journal.durability=replicated",
+                "server --members " + MEMBERS
+                        + " --node 0 --set journal.durability=disk|does not apply to cluster.members",
                 "server --members " + MEMBERS + " --set sequencer.members=127.0.0.1:1|remove one of the two",
                 "server --members 127.0.0.1,198.51.100.1,198.51.100.2 --node 0|resolves to a loopback address",
                 "server create --members " + MEMBERS + " --node 1|run this command on 127.0.0.1:13110"
