@@ -94,7 +94,7 @@ class AllowTest {
         assertRefused("exists with another secret", "allow billing --client " + login);
         assertRefused("holds another login", "allow shop --client " + directory + "/app.login");
         assertRefused("must not be the credentials file", "allow shop --client " + secret);
-        assertRefused("--dir applies only to allow", "add shop");
+        assertRefused("--dir applies only to allow", "rotate billing");
 
         assertEquals(before, Files.readString(secret));
         assertFalse(Files.exists(login));

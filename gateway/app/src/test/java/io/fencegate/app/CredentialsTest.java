@@ -164,7 +164,7 @@ class CredentialsTest {
     @Test
     void whatIsNoRuleIsRefused() {
         assertRefused("expected allow or forbid", "sequencer", "access", "permit", "alice", "", "acquire");
-        assertRefused("no such right", "sequencer", "access", "allow", "alice", "", "write");
+        assertRefused("no such right", "sequencer", "access", "allow", "alice", "", "delete");
         assertRefused("the operate right requires a named", "sequencer", "access", "allow", "*", "", "operate");
     }
 

@@ -22,15 +22,17 @@ import tools.jackson.databind.node.ObjectNode;
         name = "access",
         description = {
             "List or change the access rules.",
-            "A rule gives rights (acquire, revoke, watch, operate) to one principal, or to * for"
-                    + " everyone, on the resources with a given name prefix. With no rules, everything is allowed."
-                    + " Once a rule exists, anything that no rule allows is denied."
+            "A rule gives rights (read, write, acquire, watch, revoke, operate) to one principal, or to * for"
+                    + " everyone, on the resources with a given name prefix. acquire includes write, and write includes"
+                    + " read. With no rules, everything is allowed."
+                    + " Once a rule exists, every server denies what no rule allows."
         },
         footer = {
             "",
             "Examples:",
             "  $ fencegate sequencer access --credentials root.login",
             "  $ fencegate sequencer access allow alice orders/ acquire watch",
+            "  $ fencegate sequencer access allow auditor '' read",
             "  $ fencegate sequencer access forbid '*' '' acquire",
             "",
             "Exit codes: 0 success; 1 refused (for example, the caller is not an operator, or the rules"
@@ -92,7 +94,28 @@ public final class AccessCommand extends ClientCommand {
                 json(rule).put("allowed", isAllowed).put("revision", revision),
                 (isAllowed ? "ALLOWED" : "FORBIDDEN") + " principal=" + rule.principal() + " prefix=" + rule.prefix()
                         + " rights=" + labels(rule.rights()) + " revision=" + revision);
+        if (!isAllowed) {
+            rules.rules().forEach(this::warnIfStillGiven);
+        }
         return ExitCode.DONE.code();
+    }
+
+    /** Rights add up, so removing one has no effect while another rule or a wider right gives it. */
+    private void warnIfStillGiven(final AccessRule before) {
+        final boolean isOwn = before.principal().equals(rule.principal());
+        final boolean isChanged = isOwn && before.prefix().equals(rule.prefix());
+        final int left = isChanged ? before.rights() & ~rule.rights() : before.rights();
+        final int given = Right.of(rule.rights()).stream()
+                .filter(right -> right.isGivenBy(left))
+                .mapToInt(Right::bit)
+                .sum();
+        final boolean applies = isOwn || before.principal().equals(AccessRule.EVERYBODY);
+        if (given != 0 && applies && rule.prefix().startsWith(before.prefix())) {
+            terminal()
+                    .printNotice("warning: " + rule.principal() + " still has " + labels(given) + " through the rule:"
+                            + " principal=" + before.principal() + " prefix=" + NameText.printable(before.prefix())
+                            + " rights=" + labels(left));
+        }
     }
 
     private void list(final AccessRules rules) {
@@ -129,6 +152,7 @@ public final class AccessCommand extends ClientCommand {
             }
         }
         throw new CommandException(
-                ExitCode.USAGE, "no such right: " + label + "; choose one of acquire, revoke, watch, operate");
+                ExitCode.USAGE,
+                "no such right: " + label + "; choose one of read, write, acquire, watch, revoke, operate");
     }
 }

@@ -300,12 +300,15 @@ public abstract class ClientCommand extends PrintingCommand {
         final boolean isLogin = failure instanceof LoginRefusedException refusedLogin
                         && refusedLogin.refusal() == LoginRefusal.WRONG_CREDENTIALS
                 || failure instanceof RefusedException refused && refused.verdict() == Verdict.WRONG_CREDENTIALS;
-        if (isLogin && configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED)) {
+        if (isLogin
+                && login != null
+                && login.isServerSignatureRequired()
+                && options.proxies(configuration).isEmpty()) {
             terminal()
                     .printNotice(
-                            "check the login file first. client.signature.required=true: if the credentials are right, the server did not sign the"
-                                    + " login; it may be an older release, have no credentials file, or be an impostor."
-                                    + " Discovered gateways require a signature unless the URL has signature=optional");
+                            "check the login file first. If it is right, the server did not sign the login: it has no"
+                                    + " credentials file, or is an impostor. To accept that, add signature=optional to the URL,"
+                                    + " or set client.signature.required=false");
         }
     }
 
@@ -339,8 +342,7 @@ public abstract class ClientCommand extends PrintingCommand {
         if (login == null) {
             login = options.readLogin(configuration);
         }
-        // Discovering the gateways may have turned this setting on.
-        return configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED) ? login.requiringServerSignature() : login;
+        return login;
     }
 
     private void requireEndpoints() {

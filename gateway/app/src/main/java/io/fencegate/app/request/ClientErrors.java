@@ -274,8 +274,8 @@ public final class ClientErrors {
             case LOGIN_REQUIRED -> "the gateway requires a login; pass --credentials";
             case WRONG_CREDENTIALS -> "the gateway login failed; check the name and secret in the --credentials file";
             case NOT_ALLOWED ->
-                "this principal may not use this resource at the gateway;"
-                        + " check its prefix in the cluster's secret file, or in gateway.credentials.file";
+                "this principal has no right to use this resource in this way: reading needs read, write or acquire,"
+                        + " and writing one of the last two; an operator can grant it with: fencegate sequencer access";
             case RECOVERING -> "the gateway is still recovering its journal; retry later";
             case OVERLOADED -> "the gateway is at capacity; retry later; if reads are refused, raise gateway.sessions";
             case SESSION_LIMIT ->
@@ -388,8 +388,9 @@ public final class ClientErrors {
             case LIMITS_CHANGED -> "the limits changed concurrently; list them and retry";
             case LIMIT_OUT_OF_RANGE -> "the limit is out of range";
             case NOT_ALLOWED ->
-                "this principal lacks the required right; an operator can grant it with:"
-                        + " fencegate sequencer access";
+                "this principal lacks the required right: a lock needs acquire, a revocation revoke, and a query of"
+                        + " leases watch; an operator can grant it with: fencegate sequencer access";
+            case BAD_RULE -> "the rights read and write need feature level 8; finish the upgrade first";
             case ACCESS_CHANGED -> "the access rules changed concurrently; list them and retry";
             case LAST_OPERATOR -> "the change would remove the last operator; add another one first";
             case TOO_MANY_RULES ->

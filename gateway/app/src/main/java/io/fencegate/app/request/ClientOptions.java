@@ -73,6 +73,7 @@ public final class ClientOptions {
 
     private ConnectionString url = ConnectionString.parse(ConnectionString.LOCAL);
     private Path defaultDirectory;
+    private boolean isSignatureChosen;
 
     /** Replaces the default of {@code --dir}. Like that option, it makes the command ignore {@code $FENCEGATE_URL}. */
     void defaultDirectory(final Path directory) {
@@ -103,7 +104,11 @@ public final class ClientOptions {
     Configuration read(final Terminal terminal, final Map<String, String> own) {
         url = parseUrl(terminal);
         final Configuration settings = readSources(terminal, own);
-        return url.hasGatewayParameter() ? withSignatureDefault(settings) : settings;
+        isSignatureChosen = !ClusterSettings.isUnset(settings, Settings.CLIENT_SIGNATURE_REQUIRED);
+        final boolean isLocal = settings.get(Settings.CLIENT_GATEWAY_CHANNEL).startsWith("aeron:ipc");
+        return isLocal && !isSignatureChosen
+                ? settings.with(Map.of(Settings.CLIENT_SIGNATURE_REQUIRED, "false"), "IPC")
+                : settings;
     }
 
     /** Reads the configuration of a command that uses only the data directory, and connects to no server. */
@@ -113,17 +118,6 @@ public final class ClientOptions {
                     ExitCode.USAGE, "--local takes no addresses; select servers with --dir and --config");
         }
         return configuration.readLocal(terminal);
-    }
-
-    /** The default of {@link ConnectionString#isSignatureRequired()} also applies to a login from a flag or setting. */
-    private Configuration withSignatureDefault(final Configuration settings) {
-        final boolean hasLogin = url.login().isPresent()
-                || settings.get(Settings.CLIENT_CREDENTIALS_FILE).isPresent();
-        final boolean isChosen =
-                url.hasSignatureParameter() || !ClusterSettings.isUnset(settings, Settings.CLIENT_SIGNATURE_REQUIRED);
-        return hasLogin && !isChosen && discoversGateways(settings)
-                ? settings.with(Map.of(Settings.CLIENT_SIGNATURE_REQUIRED, "true"), DISCOVERY)
-                : settings;
     }
 
     private Configuration readSources(final Terminal terminal, final Map<String, String> own) {
@@ -191,8 +185,7 @@ public final class ClientOptions {
                                 settings.get(Settings.CLIENT_SEQUENCER_ENDPOINTS),
                                 Duration.ofNanos(deadlineNs - System.nanoTime()),
                                 url.hasGatewayParameter())
-                        .map(channel -> withSignatureDefault(settings)
-                                .with(Map.of(Settings.CLIENT_GATEWAY_CHANNEL, channel), DISCOVERY))
+                        .map(channel -> settings.with(Map.of(Settings.CLIENT_GATEWAY_CHANNEL, channel), DISCOVERY))
                         .orElse(settings);
             } catch (final NotReachableException silent) {
                 if (deadlineNs - System.nanoTime() < 2 * DISCOVERY_PAUSE_NS) {
@@ -222,7 +215,7 @@ public final class ClientOptions {
         final boolean isSignatureRequired = settings.get(Settings.CLIENT_SIGNATURE_REQUIRED);
         return url.login()
                 .filter(login -> !isOverridden)
-                .map(login -> isSignatureRequired ? login.requiringServerSignature() : login);
+                .map(login -> isSignatureRequired ? login : login.acceptingUnsignedServers());
     }
 
     /** Returns the login of the connection string or of the credentials file, which it reads. */
@@ -233,7 +226,7 @@ public final class ClientOptions {
         if (inUrl.isPresent()) {
             return inUrl.get();
         }
-        if (file.isEmpty() && isSignatureRequired) {
+        if (file.isEmpty() && isSignatureChosen && isSignatureRequired) {
             throw new CommandException(ExitCode.USAGE, "client.signature.required needs a login: pass --credentials");
         }
         return ClientSettings.login(settings);
@@ -283,11 +276,8 @@ public final class ClientOptions {
         if (login(settings).isEmpty() && file.filter(ClientOptions::isPipe).isEmpty()) {
             built.setCredentials(file);
         }
-        if (settings.get(Settings.CLIENT_SIGNATURE_REQUIRED)) {
-            built.setSignature("required");
-        } else if (discoversGateways(settings)
-                && !ClusterSettings.isUnset(settings, Settings.CLIENT_SIGNATURE_REQUIRED)) {
-            built.setSignature("optional");
+        if (isSignatureChosen) {
+            built.setSignature(settings.get(Settings.CLIENT_SIGNATURE_REQUIRED) ? "required" : "optional");
         }
         return Optional.of(built.build());
     }
@@ -339,8 +329,8 @@ public final class ClientOptions {
         url.credentialsFile().ifPresent(path -> put(values, Settings.CLIENT_CREDENTIALS_FILE, path.toString()));
         url.timeout().ifPresent(time -> put(values, Settings.CLIENT_TIMEOUT, time.toMillis() + "ms"));
         url.label().ifPresent(label -> put(values, Settings.CLIENT_LABEL, label));
-        if (url.hasSignatureParameter() && url.isSignatureRequired()) {
-            put(values, Settings.CLIENT_SIGNATURE_REQUIRED, "true");
+        if (url.hasSignatureParameter()) {
+            put(values, Settings.CLIENT_SIGNATURE_REQUIRED, Boolean.toString(url.isSignatureRequired()));
         }
         return values;
     }

@@ -8,6 +8,7 @@ import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.secret.Admissions;
 import io.fencegate.assembly.secret.NewLogin;
 import io.fencegate.assembly.secret.PrivateFile;
+import io.fencegate.client.lease.AccessCalls;
 import io.fencegate.client.login.Login;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.access.AccessRule;
@@ -38,13 +39,14 @@ import tools.jackson.databind.node.ObjectNode;
         name = "credentials",
         description = {
             "List, add or remove principals, or rotate their secrets.",
-            "allow sets up an application in one step: it adds the principal if it is new, limits it to --prefix at"
-                    + " the gateways, and gives it acquire and watch on that prefix at the running sequencer. It can"
-                    + " be repeated. The other actions change only the file.",
+            "allow sets up an application in one step: it adds the principal if it is new, and gives it the rights"
+                    + " acquire and watch on --prefix at the running sequencer. It can be repeated. add gives no rights.",
+            "remove also deletes the principal's access rules if it is told where the sequencer is, as with --config."
+                    + " Otherwise add or allow does that before the name is used again.",
             "Use the same file on every sequencer node (sequencer.credentials.file);"
                     + " gateways can use it too (gateway.credentials.file)."
                     + " Servers check it for changes once a second. They end the sessions of a principal that is"
-                    + " removed. The file stores verifiers, not secrets."
+                    + " removed, and those of a secret that is retired or replaced. The file stores verifiers, not secrets."
         },
         footer = {
             "",
@@ -62,6 +64,7 @@ import tools.jackson.databind.node.ObjectNode;
         })
 public final class CredentialsCommand implements Callable<Integer> {
     private static final List<String> OFFLINE_OPTIONS = List.of("--client", "--prefix", "--stdin", "--json", "--color");
+    private static final List<String> ONLINE_ACTIONS = List.of("allow", "add", "remove");
 
     private final Terminal terminal;
 
@@ -100,13 +103,18 @@ public final class CredentialsCommand implements Callable<Integer> {
     @Option(
             names = "--prefix",
             paramLabel = "PREFIX",
-            description = "Restrict the principal to resources whose names start with PREFIX; '' allows all."
-                    + " Except with allow, this applies only at gateways. Default:"
-                    + " unchanged, or all resources for a new principal.")
+            description = "With allow, give rights only on the names that start with PREFIX; '' means all."
+                    + " With add or rotate, store PREFIX in the file, where it narrows wider rights at the gateways."
+                    + " Default: unchanged, or all resources for a new principal.")
     private String prefix;
+
+    @Option(names = "--read-only", description = "With allow, give the rights read and watch instead.")
+    private boolean isReadOnly;
 
     @Option(names = "--stdin", description = "Read the secret from standard input instead of generating one.")
     private boolean stdin;
+
+    private boolean storesPrefix;
 
     public CredentialsCommand(final Terminal terminal) {
         this.terminal = terminal;
@@ -115,9 +123,7 @@ public final class CredentialsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (!"allow".equals(action)) {
-            requireOfflineOptions();
-        }
+        requireApplicableOptions();
         if (action == null) {
             list();
         } else if (!Principal.isName(name)) {
@@ -141,14 +147,23 @@ public final class CredentialsCommand implements Callable<Integer> {
         return ExitCode.DONE.code();
     }
 
-    private void requireOfflineOptions() {
-        for (final OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
-            if (!OFFLINE_OPTIONS.contains(option.longestName())) {
-                throw new CommandException(
-                        ExitCode.USAGE,
-                        option.longestName() + " applies only to allow; the other actions change only the file");
-            }
+    private void requireApplicableOptions() {
+        if (isReadOnly && !"allow".equals(action)) {
+            throw new CommandException(ExitCode.USAGE, "--read-only applies only to allow");
         }
+        if (sequencerOption().isPresent() && (action == null || !ONLINE_ACTIONS.contains(action))) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    sequencerOption().get()
+                            + " applies only to allow, add and remove; the other actions change only the file");
+        }
+    }
+
+    private Optional<String> sequencerOption() {
+        return command.commandLine().getParseResult().matchedOptions().stream()
+                .map(OptionSpec::longestName)
+                .filter(option -> !OFFLINE_OPTIONS.contains(option))
+                .findFirst();
     }
 
     private void list() {
@@ -173,7 +188,29 @@ public final class CredentialsCommand implements Callable<Integer> {
         final CredentialBook table = Files.exists(file) ? Admissions.read(file) : CredentialBook.NONE;
         requireRoom(table, principal);
         final NewLogin login = newLogin(principal);
-        store("added", table.with(principal, login.verifier()), login);
+        if (tryDropEarlierRules(principal)) {
+            store("added", table.with(principal, login.verifier()), login);
+        }
+    }
+
+    /** A principal's rules are stored under its name, so a new one must not find those of an earlier one. */
+    private boolean tryDropEarlierRules(final Principal principal) {
+        final RemovalMark mark = new RemovalMark(principal);
+        if (!isMarked(principal)) {
+            return true;
+        }
+        try {
+            return rights.change(file, access -> RightsRequest.dropRules(principal, access));
+        } catch (final CommandException failed) {
+            terminal.printNotice("an earlier principal of this name was removed, and its access rules must be deleted"
+                    + " first; pass --config or --url. If there is no sequencer, delete the line '" + mark.line()
+                    + "' from " + file);
+            throw failed;
+        }
+    }
+
+    private boolean isMarked(final Principal principal) {
+        return Files.exists(file) && new RemovalMark(principal).isIn(PrivateFile.read(file));
     }
 
     /** The rule comes first and the secret file last, so a run that fails leaves no principal without its login. */
@@ -202,8 +239,10 @@ public final class CredentialsCommand implements Callable<Integer> {
         if (!isNew) {
             requireUnchanged(table, changed, login);
         }
-        final String prefixText = changed.prefix(principal).text();
-        if (!rights.allow(new AccessRule(name, prefixText, Right.ACQUIRE.bit() | Right.WATCH.bit()), file)) {
+        prefix = prefix == null && changed.prefix(principal).isEmpty()
+                ? null
+                : changed.prefix(principal).text();
+        if (!rights.change(file, access -> giveRights(principal, isNew, access))) {
             return;
         }
         if (isNew) {
@@ -211,21 +250,55 @@ public final class CredentialsCommand implements Callable<Integer> {
                 PrivateFile.create(client, login.line() + "\n");
             }
             // Read again, because the request may have taken a while.
-            write(limited(Admissions.read(file).with(principal, login.verifier()), principal), login);
+            final CredentialBook added = Admissions.read(file).with(principal, login.verifier());
+            write(storesPrefix ? limited(added, principal) : added, login);
         }
-        printStored("allowed", principal, prefixText, isNew ? login.secret() : null);
+        printStored("allowed", principal, prefix, isNew ? login.secret() : null);
         if (isNew) {
             terminal.printNotice("copy " + file + " to every host that does not have it yet");
         }
     }
 
+    private void giveRights(final Principal principal, final boolean isNew, final AccessCalls access) {
+        if (isNew && isMarked(principal)) {
+            RightsRequest.dropRules(principal, access);
+        }
+        final List<AccessRule> own = RightsRequest.rulesOf(principal, access);
+        if (prefix == null) {
+            prefix = onlyPrefixOf(own);
+        }
+        if (isReadOnly && own.stream().anyMatch(this::allowsWriting)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the principal may write already, and allow only adds rights: name=" + name
+                            + "; remove acquire and write with: fencegate sequencer access forbid");
+        }
+        final int bits = (isReadOnly ? Right.READ : Right.ACQUIRE).bit() | Right.WATCH.bit();
+        access.allow(new AccessRule(name, prefix, bits), access.revision());
+        // Gateways enforce only the file's prefix below feature level 8, or if they know no sequencer.
+        storesPrefix = ClusterSecret.read(file).isEmpty() || !access.hasReadRight();
+    }
+
+    private boolean allowsWriting(final AccessRule rule) {
+        return Right.WRITE.isGivenBy(rule.rights()) && prefix.startsWith(rule.prefix());
+    }
+
+    /** Without {@code --prefix}, a repeated command must not widen a principal's rights. */
+    private String onlyPrefixOf(final List<AccessRule> own) {
+        if (own.size() > 1 && !own.getFirst().prefix().isEmpty()) {
+            throw new CommandException(
+                    ExitCode.USAGE, "the principal has rules for several prefixes: name=" + name + "; pass --prefix");
+        }
+        return own.isEmpty() ? "" : own.getFirst().prefix();
+    }
+
     private void requireUnchanged(final CredentialBook table, final CredentialBook changed, final NewLogin login) {
         final String known = table.prefix(login.principal()).text();
-        if (!known.equals(changed.prefix(login.principal()).text())) {
+        if (!known.isEmpty() && !known.equals(changed.prefix(login.principal()).text())) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "the principal exists with another prefix: name=" + name + " prefix='" + known
-                            + "'; leave out --prefix, or choose another name");
+                            + "'; leave out --prefix, choose another name, or add a rule with: fencegate sequencer access allow");
         }
         if ((client != null || stdin) && !login.isAcceptedBy(table.verifier(login.principal()))) {
             throw new CommandException(
@@ -268,7 +341,8 @@ public final class CredentialsCommand implements Callable<Integer> {
                     "cannot retire the principal's only secret: name=" + principal.name()
                             + "; give it a second one with rotate, or remove it");
         }
-        replace("retired", table.with(principal, current.newest()), principal);
+        replace(table.with(principal, current.newest()).format(PrivateFile.read(file)));
+        printChanged("retired", principal);
     }
 
     private CredentialBook readWith(final Principal principal) {
@@ -307,8 +381,8 @@ public final class CredentialsCommand implements Callable<Integer> {
     }
 
     private void write(final CredentialBook changed, final NewLogin login) {
-        final String text =
-                ClusterSecret.PRINCIPAL.whole(changed.format(Files.exists(file) ? PrivateFile.read(file) : ""));
+        final String entries = changed.format(Files.exists(file) ? PrivateFile.read(file) : "");
+        final String text = ClusterSecret.PRINCIPAL.whole(new RemovalMark(login.principal()).removedFrom(entries));
         PrivateFile.replace(file, isOperatorOfSecret(login.principal()) ? withOperator(text, login) : text);
     }
 
@@ -368,12 +442,21 @@ public final class CredentialsCommand implements Callable<Integer> {
                             + "; to turn authentication off, unset sequencer.credentials.file and"
                             + " gateway.credentials.file");
         }
-        replace("removed", rest, principal);
+        // The file comes first, so that the login ends even if the sequencer does not respond.
+        final RemovalMark mark = new RemovalMark(principal);
+        replace(mark.addedTo(rest.format(PrivateFile.read(file))));
+        printChanged("removed", principal);
+        if (sequencerOption().isPresent()
+                && rights.change(file, access -> RightsRequest.dropRules(principal, access))) {
+            replace(mark.removedFrom(PrivateFile.read(file)));
+        }
     }
 
-    /** Writes a change that has no new secret, and prints the outcome. */
-    private void replace(final String outcome, final CredentialBook changed, final Principal principal) {
-        PrivateFile.replace(file, ClusterSecret.PRINCIPAL.whole(changed.format(PrivateFile.read(file))));
+    private void replace(final String text) {
+        PrivateFile.replace(file, ClusterSecret.PRINCIPAL.whole(text));
+    }
+
+    private void printChanged(final String outcome, final Principal principal) {
         terminal.print(
                 rights.printsJson()
                         ? Json.text(Json.object().put(outcome, principal.name()).put("file", file.toString()))

@@ -10,32 +10,51 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.LeaseRefusedException;
+import io.fencegate.client.lease.AccessCalls;
 import io.fencegate.core.access.AccessRule;
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
-/** The part of {@code fencegate credentials FILE allow} that adds a rule at the sequencer, with its options. */
+/** The part of {@code fencegate credentials} that changes rules at the sequencer, with its options. */
 final class RightsRequest extends ClientCommand {
     private Path file;
-    private AccessRule rule;
-    private boolean isAllowed;
+    private Consumer<AccessCalls> change;
+    private boolean isDone;
 
     RightsRequest(final Terminal terminal) {
         super(terminal, Target.SEQUENCER);
     }
 
     /**
-     * Adds a rule, unless the sequencer has it.
+     * Connects, and makes a change.
      *
      * @param credentials logs in as the operator if it is a cluster's secret file, and nothing else names a login
      * @return false if only the settings were printed
      */
-    boolean allow(final AccessRule wanted, final Path credentials) {
-        rule = wanted;
+    boolean change(final Path credentials, final Consumer<AccessCalls> wanted) {
+        change = wanted;
         file = credentials;
         call();
-        return isAllowed;
+        return isDone;
+    }
+
+    /** Returns the rules that name a principal. */
+    static List<AccessRule> rulesOf(final Principal principal, final AccessCalls access) {
+        return access.rules().rules().stream()
+                .filter(rule -> rule.principal().equals(principal.name()))
+                .toList();
+    }
+
+    /** Removes the rules that name a principal. */
+    static void dropRules(final Principal principal, final AccessCalls access) {
+        long revision = access.revision();
+        for (final AccessRule rule : rulesOf(principal, access)) {
+            revision = access.forbid(rule, revision);
+        }
     }
 
     /** Returns whether {@code --json} was given. */
@@ -45,9 +64,7 @@ final class RightsRequest extends ClientCommand {
 
     @Override
     protected void prepare() {
-        if (!rule.isSound()) {
-            throw new CommandException(ExitCode.USAGE, AccessRule.RULE);
-        }
+        // The credentials command has checked its arguments.
     }
 
     @Override
@@ -69,17 +86,17 @@ final class RightsRequest extends ClientCommand {
     @Override
     protected int execute(final FencegateClient client) {
         try {
-            client.access().allow(rule, client.access().rules().revision());
+            change.accept(client.access());
         } catch (final LeaseRefusedException refused) {
             if (refused.verdict() != LeaseVerdict.NOT_ALLOWED) {
                 throw refused;
             }
             throw new CommandException(
                     ExitCode.REFUSED,
-                    "NOT_ALLOWED: only an operator can give rights: loggedInAs=" + principal()
+                    "NOT_ALLOWED: only an operator can change rights: loggedInAs=" + principal()
                             + "; pass --credentials with the cluster's secret file, or with an operator's login");
         }
-        isAllowed = true;
+        isDone = true;
         return ExitCode.DONE.code();
     }
 }

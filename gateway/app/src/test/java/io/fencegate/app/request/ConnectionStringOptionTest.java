@@ -109,11 +109,12 @@ class ConnectionStringOptionTest {
         "fencegate://a?gateway=auto&credentials=/app.login, true",
         WITH_LOGIN + "?gateway=auto, true",
         WITH_LOGIN + "?gateway=auto&signature=optional, false",
-        WITH_LOGIN + "?gateway=g, false",
-        WITH_LOGIN + "?gateway=g&signature=required, true",
-        "fencegate://a?gateway=auto, false"
+        WITH_LOGIN + "?gateway=g, true",
+        WITH_LOGIN + "?gateway=g&signature=optional, false",
+        WITH_LOGIN + "?gateway=none, true",
+        WITH_LOGIN + ", true"
     })
-    void discoveryWithALoginRequiresASignature(final String url, final boolean isRequired) {
+    void aLoginRequiresASignature(final String url, final boolean isRequired) {
         assertEquals(isRequired, ConnectionString.parse(url).isSignatureRequired());
         assertEquals(isRequired, requiresSignature(url));
     }

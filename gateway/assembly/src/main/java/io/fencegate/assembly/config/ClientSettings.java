@@ -69,7 +69,7 @@ public final class ClientSettings {
             final Login login = secret.isPresent()
                     ? operatorOf(secret.get(), file.get()).reloadingFrom(() -> operatorSecretIn(file.get()))
                     : LoginFile.read(file.get());
-            return configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED) ? login.requiringServerSignature() : login;
+            return configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED) ? login : login.acceptingUnsignedServers();
         } catch (final IllegalArgumentException noLogin) {
             throw new AssemblyException(FailureKind.INVALID, noLogin.getMessage());
         } catch (final IOException unreadable) {

@@ -483,10 +483,10 @@ public final class Settings {
 
     public static final Setting<Boolean> CLIENT_SIGNATURE_REQUIRED = new Setting<>(
             "client.signature.required",
-            "false",
+            "true",
             Readers.bool(),
-            "If true, a client refuses a sequencer or gateway that does not sign the login."
-                    + " Needs client.credentials.file.");
+            "If true, a client that has a login refuses a sequencer or gateway that does not sign it."
+                    + " For a command that reaches its gateway over IPC, the default is false.");
 
     public static final Setting<Optional<String>> PROXY_LISTEN = new Setting<>(
             "proxy.listen",

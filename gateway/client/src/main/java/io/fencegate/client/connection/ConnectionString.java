@@ -247,12 +247,10 @@ public final class ConnectionString {
 
     /**
      * {@return whether {@code signature=required} rejects servers that do not sign the login} That is the default with
-     * a login and discovered gateways, because nothing else authenticates their addresses.
+     * a login, except for a {@linkplain #isLocal local} server.
      */
     public boolean isSignatureRequired() {
-        return signature
-                .map("required"::equals)
-                .orElse(isGatewayDiscovered() && (login != null || credentialsFile.isPresent()));
+        return signature.map("required"::equals).orElse(!isLocal && (login != null || credentialsFile.isPresent()));
     }
 
     /** {@return whether this is {@value #LOCAL}, whose addresses come from a running {@code fencegate up}} */

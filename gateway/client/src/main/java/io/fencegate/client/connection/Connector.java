@@ -362,7 +362,7 @@ final class Connector implements ClientSource {
     static Login loginOf(final ConnectionString url) {
         final Login given =
                 url.credentialsFile().map(Connector::readLogin).or(url::login).orElse(Login.NONE);
-        return url.isSignatureRequired() ? given.requiringServerSignature() : given;
+        return url.isSignatureRequired() ? given : given.acceptingUnsignedServers();
     }
 
     /** Returns the settings that do not depend on the transport. */

@@ -13,8 +13,9 @@ import io.fencegate.core.login.LoginRefusal;
  * @param advice what to do, as a sentence; empty if there is nothing to do
  */
 record Explanation(String problem, String advice) {
-    private static final String LOGIN_ADVICE = "Check the name and secret. With signature=required, the default of"
-            + " gateway=auto, the server also needs a credentials file.";
+    private static final String LOGIN_ADVICE =
+            "Check the name and secret. A server without a credentials file cannot sign the login, and needs"
+                    + " signature=optional.";
 
     static final Explanation GATEWAY_UNAVAILABLE = new Explanation(
             "The call to the gateway timed out or was interrupted",
@@ -94,8 +95,9 @@ record Explanation(String problem, String advice) {
             case WRONG_CREDENTIALS -> new Explanation("Authentication with the gateway failed", LOGIN_ADVICE);
             case NOT_ALLOWED ->
                 new Explanation(
-                        "The principal may not use this resource",
-                        "Check its prefix in the gateway's credentials file.");
+                        "The principal has no right to use this resource in this way",
+                        "Reading needs the right read, write or acquire on the name, and writing one of the last two."
+                                + " An operator lists and gives rights with fencegate sequencer access.");
             default -> ofOffsets(verdict);
         };
     }
@@ -180,12 +182,17 @@ record Explanation(String problem, String advice) {
             case NOT_ALLOWED ->
                 new Explanation(
                         "Permission denied",
-                        "Check the access rules, and that the client ID belongs to this principal.");
+                        "A lock needs the right acquire, a revocation revoke, and a query or watch of leases watch. An"
+                                + " operator lists and gives rights with fencegate sequencer access. The client ID"
+                                + " must also belong to this principal.");
             case TOO_MANY_RULES ->
                 new Explanation(
                         "There are too many access rules",
                         "The limit is " + AccessTable.RULES_MAX + ". Remove one first.");
-            case BAD_RULE -> new Explanation("Invalid access rule", "Check its principal, prefix and rights.");
+            case BAD_RULE ->
+                new Explanation(
+                        "Invalid access rule",
+                        "Check its principal, prefix and rights. The rights read and write need feature level 8.");
             case LAST_OPERATOR -> new Explanation("The change would leave no operator", "Add an operator first.");
             case LIMIT_OUT_OF_RANGE ->
                 new Explanation("A limit is out of range or exceeds the corresponding total", "");

@@ -79,12 +79,11 @@ public final class Login {
             throw new IllegalArgumentException("a secret must be " + SECRET_LENGTH_MIN + " to " + SECRET_LENGTH_MAX
                     + " bytes long: name=" + name + " length=" + bytes.length);
         }
-        return new Login(new Principal(name), new SecretTracker(bytes), false, null);
+        return new Login(new Principal(name), new SecretTracker(bytes), true, null);
     }
 
     /**
-     * Refuses servers that do not prove that they hold this principal's verifier. By default a wrong signature is
-     * refused and a missing one accepted, because older servers and servers without credentials send none.
+     * Refuses servers that do not prove that they hold this principal's verifier, which is the default.
      *
      * @return a copy that reports such a server as {@code WRONG_CREDENTIALS}
      * @throws IllegalArgumentException if this is {@link #NONE}
@@ -94,6 +93,15 @@ public final class Login {
             throw new IllegalArgumentException("a server signature cannot be required without credentials");
         }
         return new Login(principal, secrets, true, derivations);
+    }
+
+    /**
+     * Also accepts servers that require no login, and so cannot sign. Anyone on the network can pose as such a server.
+     *
+     * @return a copy that refuses only a wrong signature
+     */
+    public Login acceptingUnsignedServers() {
+        return new Login(principal, secrets, false, derivations);
     }
 
     /**
@@ -116,7 +124,7 @@ public final class Login {
         return new Login(principal, new SecretTracker(secret(), source), isServerSignatureRequired, derivations);
     }
 
-    /** {@return whether servers must authenticate themselves; false by default} */
+    /** {@return whether servers must authenticate themselves; true by default, except for {@link #NONE}} */
     public boolean isServerSignatureRequired() {
         return isServerSignatureRequired;
     }

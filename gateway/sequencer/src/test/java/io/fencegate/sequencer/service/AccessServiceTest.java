@@ -13,6 +13,7 @@ import io.fencegate.core.access.Right;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
 import io.fencegate.sequencer.counters.SequencerCounter;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.egress.AccessPublisher;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ class AccessServiceTest {
     private static final long ROOT = 1;
     private static final long ALICE = 2;
     private static final long BOB = 3;
+    private static final long LEVEL_TIMER = (1L << 62) + FeatureLevel.GATEWAY_RULES;
     private static final long TOKEN_1 = Token.of(0, 1);
 
     private final ServiceFixture fixture = new ServiceFixture().start();
@@ -190,6 +192,53 @@ class AccessServiceTest {
                         "2: Dropped watch=2 revision=0",
                         "1: Access client=1 request=1 revision=2 rules=2 from=0 more=0 5/alice/"),
                 copy.takeSaid());
+    }
+
+    @Test
+    void levelEightBringsTheRightToReadAndGivesItOnceToThoseWhoOnlyWatched() {
+        fixture.term(0, timestamp);
+        open(1, "root", "root");
+        fixture.changeAccess(1, next(), change(ROOT, 1, 1, true, "alice", "", 5));
+        fixture.changeAccess(1, next(), change(ROOT, 2, 2, true, "bob", "a/", 4));
+        fixture.takeSaid();
+        fixture.changeAccess(1, next(), change(ROOT, 3, 3, true, "eve", "", 16));
+        fixture.fire(LEVEL_TIMER, next());
+        fixture.changeAccess(1, next(), change(ROOT, 4, 4, true, "eve", "", 4));
+        final ServiceFixture copy = new ServiceFixture().startFrom(fixture.snapshot(), fixture.logPosition());
+        copy.knows(1, principal("root", "root"));
+        copy.changeAccess(1, 2000, change(ROOT, 5, 5, true, "carol", "", 16));
+        copy.takeSaid();
+        copy.describeAccess(1, 2000, ROOT, 6, 0);
+
+        assertEquals("1: BAD_RULE client=1 token=0 holder=0 end=UNKNOWN", fixture.said.getFirst());
+        assertEquals(
+                List.of("1: Access client=1 request=6 revision=6 rules=5 from=0 more=0"
+                        + " 5/alice/ 20/bob/a/ 16/carol/ 4/eve/ 15/root/"),
+                copy.takeSaid());
+    }
+
+    @Test
+    void aHolderWithoutTheRightToWatchSeesOnlyTheEventsOfItsOwnLease() {
+        fixture.term(0, timestamp);
+        fixture.fire(LEVEL_TIMER, next());
+        open(1, "root", "root");
+        open(2, "alice", "root");
+        fixture.changeAccess(1, next(), change(ROOT, 1, 1, true, "alice", "", 1));
+        fixture.takeSaid();
+        fixture.watch(2, next(), ALICE, 1, "orders");
+        fixture.acquire(2, next(), ALICE, 2, 0);
+        fixture.watch(2, next(), ALICE, 3, "order");
+        fixture.watch(2, next(), ALICE, 4, "orders");
+        fixture.acquire(1, next(), ROOT, 2, 0, "orders/other");
+        fixture.revoke(1, next(), ROOT, 3, TOKEN_1);
+        fixture.acquire(1, next(), ROOT, 4, 0);
+
+        assertEquals(
+                List.of("NOT_ALLOWED", "Granted", "NOT_ALLOWED", "Watching", "REVOKED"),
+                fixture.said.stream()
+                        .filter(line -> line.startsWith("2: "))
+                        .map(line -> line.contains("REVOKED") ? "REVOKED" : line.split(" ")[1])
+                        .toList());
     }
 
     private long next() {

@@ -12,6 +12,8 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.ChangeJournalsEncoder;
 import io.fencegate.codecs.wire.CheckInEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
+import io.fencegate.core.access.AccessChange;
+import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Partition;
@@ -26,6 +28,7 @@ import io.fencegate.core.registry.Stamp;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.counters.SequencerCounter;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -212,6 +215,25 @@ class CheckInServiceTest {
             }
         }
         assertTrue(send(1, encode(CheckIn.look(JOURNAL), 0)).contains("forgotten=1"));
+    }
+
+    @Test
+    void aSessionThatHasShownTheSealKeyMayReadTheRulesAndNotChangeThem() {
+        fixture = new ServiceFixture(SealKey.Source.of(KEY)).start();
+        start(LEVEL_TIMER);
+        final CheckIn look = CheckIn.look(JOURNAL);
+        final List<String> responses = new ArrayList<>();
+        for (final SealKey key : List.of(OTHER_KEY, KEY)) {
+            send(2, encode(look, CheckInMac.of(Sealer.of(key), look)));
+            fixture.describeAccess(2, 1000, 9, 1, 0);
+            responses.addAll(fixture.takeSaid());
+        }
+        fixture.changeAccess(2, 1000, new AccessChange(9, 2, 1, true, new AccessRule("alice", "", 1)));
+        responses.addAll(fixture.takeSaid());
+
+        assertEquals(
+                List.of("NOT_ALLOWED", "Access", "NOT_ALLOWED"),
+                responses.stream().map(line -> line.split(" ")[1]).toList());
     }
 
     private void start(final long levelTimer) {

@@ -153,7 +153,7 @@ public final class Logins implements AutoCloseable {
             result.onFailure(Failures.overloaded("Too many logins are being checked: max=" + PENDING_MAX));
             return null;
         }
-        final Account account = new Account(login.requiringServerSignature().derivingKeysOn(workers::derive), key);
+        final Account account = new Account(login.derivingKeysOn(workers::derive), key);
         accounts.put(key, account);
         return account;
     }

@@ -40,7 +40,7 @@ final class StatusLogins implements AutoCloseable {
     CompletableFuture<Failure> check(final String principal, final String secret) {
         final Login login;
         try {
-            login = Login.of(principal, secret).requiringServerSignature();
+            login = Login.of(principal, secret);
         } catch (final IllegalArgumentException invalid) {
             return CompletableFuture.completedFuture(Logins.wrongCredentials());
         }

@@ -1,0 +1,208 @@
+package io.fencegate.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.testsupport.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One set of rules governs locks, reads, writes, lists and follows, also in sessions that are open. */
+@Tag("system")
+@Timeout(600)
+class RightsTest {
+    @RegisterExtension
+    private final SpawnedServers servers = new SpawnedServers();
+
+    @TempDir
+    private Path directory;
+
+    private Path secret;
+    private String sequencer;
+
+    /** The options that select the gateway. */
+    private String gateway;
+
+    @BeforeEach
+    void startUp() throws IOException {
+        secret = directory.resolve("secret");
+        gateway = " --dir " + directory.resolve("data");
+        succeed("server secret " + secret + " --client " + login("app"));
+        sequencer = readyLineOf(start("up --nodes 1 --set cluster.secret.file=" + secret + gateway))
+                .replaceFirst(".*sequencer\\.endpoints=(\\S+).*", "$1");
+    }
+
+    @Test
+    void aGatewayBesideTheSequencerEnforcesEachChange() throws Exception {
+        assertEachChangeIsEnforced();
+    }
+
+    @Test
+    void aSeparateGatewayWithALoginOfNoRightsEnforcesEachChange() throws Exception {
+        final String own = " --dir " + directory.resolve("gateway");
+        final String driver = readyLineOf(start("driver" + own)).replaceFirst(".*client.aeron.directory=", "");
+        readyLineOf(start("gateway --floor 0 --set seal.key.file=" + secret + " --set gateway.credentials.file="
+                + secret + " --set client.credentials.file=" + login("app") + " --set client.sequencer.endpoints="
+                + sequencer + own));
+        gateway = " --sequencer " + sequencer + " --gateway aeron:ipc --aeron-dir " + driver;
+
+        assertEachChangeIsEnforced();
+    }
+
+    private void assertEachChangeIsEnforced() throws Exception {
+        for (final String name : List.of("a/1", "b/1", "c/1", "d/1")) {
+            awaitSuccess(() -> write("admin", name));
+        }
+        assertNotAllowed(run("read a/1" + as("app")));
+        assertNotAllowed(run("list" + as("app")));
+
+        credentials("allow audit --read-only --prefix a/ --client " + login("audit"));
+        access("allow audit c/ read");
+        awaitSuccess(() -> run("read c/1" + as("audit")));
+        assertEquals(List.of("a/1", "c/1"), namesIn(succeed("list --json" + as("audit"))));
+        assertNotAllowed(run("read b/1" + as("audit")));
+        assertNotAllowed(run("list b/" + as("audit")));
+        assertNotAllowed(run("acquire a/2" + as("audit")));
+        assertNotAllowed(write("audit", "a/2"));
+
+        access("allow audit a/ write");
+        awaitSuccess(() -> write("audit", "a/3"));
+        try (Spawned follower = follow("audit", "c/1")) {
+            access("forbid audit c/ read");
+            assertEquals(1, follower.awaitExit(), follower.err());
+            assertTrue(follower.err().contains("NOT_ALLOWED"), follower.err());
+        }
+    }
+
+    @Test
+    void aRetiredSecretEndsItsSessionsAndNoOthers() throws Exception {
+        credentials("allow shop --client " + login("shop"));
+        awaitSuccess(() -> write("shop", "orders"));
+        succeed("credentials " + secret + " rotate shop --client " + login("renewed"));
+        awaitSuccess(() -> run("read orders" + as("renewed")));
+        awaitSuccess(() -> run("leases" + as("renewed")));
+        try (Spawned old = follow("shop", "orders");
+                Spawned renewed = follow("renewed", "orders");
+                Spawned watcher = Spawned.start(directory, ("watch w/ --json" + as("shop")).split(" "))) {
+            assertNotNull(watcher.line(), watcher.err());
+
+            succeed("credentials " + secret + " retire shop");
+
+            for (final Spawned ended : List.of(old, watcher)) {
+                assertEquals(1, ended.awaitExit(), ended.err());
+            }
+            assertTrue(old.err().contains("WRONG_CREDENTIALS"), old.err());
+            assertEquals(0, write("renewed", "orders").exitCode());
+            assertEquals("record", renewed.line());
+        }
+    }
+
+    @Test
+    void aPrincipalThatIsAddedAgainHasNoneOfItsOldRules() throws Exception {
+        credentials("allow shop --prefix a/");
+        access("allow shop b/ revoke");
+        succeed("credentials " + secret + " remove shop");
+        final InProcess offline = run("credentials " + secret + " add shop --dir " + directory.resolve("nothing"));
+        assertTrue(offline.exitCode() != 0 && offline.err().contains("rules must be deleted"), offline::toString);
+
+        credentials("add shop");
+        assertEquals(List.of(), rulesOfShop());
+
+        credentials("allow shop --prefix c/");
+        succeed("credentials " + secret + " remove shop");
+        credentials("allow shop --prefix d/");
+        credentials("allow shop");
+        assertEquals(List.of("shop d/ acquire,watch"), rulesOfShop());
+
+        credentials("remove shop");
+        assertEquals(List.of(), rulesOfShop());
+        assertFalse(Files.readString(secret).contains("shop"));
+    }
+
+    private List<String> rulesOfShop() {
+        return succeed("sequencer access" + as("admin"))
+                .lines()
+                .filter(line -> line.startsWith("shop"))
+                .map(line -> line.replaceAll(" +", " "))
+                .toList();
+    }
+
+    /** Writes with a ticket that the operator has acquired. */
+    private InProcess write(final String principal, final String name) {
+        run("revoke " + name + as("admin"));
+        final String ticket =
+                succeed("acquire " + name + " --ttl 10m" + as("admin")).strip();
+        return InProcess.run(
+                Map.of("FENCEGATE_TICKET", ticket), "record\n", ("write " + name + as(principal)).split(" "));
+    }
+
+    private Spawned follow(final String principal, final String name) throws IOException {
+        final Spawned follower =
+                Spawned.start(directory, ("read " + name + " --from-offset 0 -f" + as(principal)).split(" "));
+        assertEquals("record", follower.line(), follower.err());
+        return follower;
+    }
+
+    private void credentials(final String words) {
+        succeed("credentials " + secret + " " + words + " --sequencer " + sequencer);
+    }
+
+    private void access(final String words) {
+        succeed("sequencer access " + words + as("admin"));
+    }
+
+    private String as(final String principal) {
+        return gateway + " --timeout 1m --credentials " + (principal.equals("admin") ? secret : login(principal));
+    }
+
+    private Path login(final String principal) {
+        return directory.resolve(principal + ".login");
+    }
+
+    private Spawned start(final String words) throws IOException {
+        return servers.start(directory, words.split(" "));
+    }
+
+    private static String readyLineOf(final Spawned server) throws IOException {
+        final String line = server.line();
+        assertNotNull(line, server.err());
+        return line;
+    }
+
+    private static List<String> namesIn(final String json) {
+        return json.lines()
+                .map(line -> line.replaceFirst(".*\"resource\":\"([^\"]*)\".*", "$1"))
+                .toList();
+    }
+
+    private static void awaitSuccess(final Supplier<InProcess> command) {
+        Await.slowlyUntil(
+                () -> command.get().exitCode() == 0, () -> command.get().toString());
+    }
+
+    private static void assertNotAllowed(final InProcess refused) {
+        assertTrue(refused.exitCode() == 1 && refused.err().contains("NOT_ALLOWED"), refused::toString);
+    }
+
+    private static InProcess run(final String words) {
+        return InProcess.run(words.split(" "));
+    }
+
+    private static String succeed(final String words) {
+        final InProcess run = run(words);
+        assertEquals(0, run.exitCode(), run::toString);
+        return run.out();
+    }
+}
