@@ -177,6 +177,8 @@ class ReplicatedGatewayTest {
                         System.getProperty("root.directory"),
                         "gateway/app/src/main/distribution/sample/replicated/fencegate.properties"))
                 .replace("# gateway.credentials.file=", "gateway.credentials.file=" + directory + "/")
+                // No sequencer runs, and a gateway that knows one admits nobody until it has the access rules.
+                .replaceAll("(?m)^(sequencer\\.members|client\\.sequencer\\.endpoints)=.*", "")
                 .replace("seal.key.file=", "seal.key.file=" + directory + "/")
                 .replace("localhost:131", "localhost:@");
         for (int i = 0; i < addresses.size(); i++) {

@@ -3,6 +3,7 @@ package io.fencegate.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.testsupport.Await;
@@ -40,7 +41,10 @@ class RightsTest {
         secret = directory.resolve("secret");
         gateway = " --dir " + directory.resolve("data");
         succeed("server secret " + secret + " --client " + login("app"));
-        sequencer = readyLineOf(start("up --nodes 1 --set cluster.secret.file=" + secret + gateway))
+        // Without a login of its own, up registers no journal, so a separate gateway can.
+        sequencer = readyLineOf(start("up --nodes 1 --set sequencer.operator=admin --set sequencer.credentials.file="
+                        + secret + " --set gateway.credentials.file=" + secret + " --set seal.key.file=" + secret
+                        + gateway))
                 .replaceFirst(".*sequencer\\.endpoints=(\\S+).*", "$1");
     }
 
@@ -100,12 +104,14 @@ class RightsTest {
 
             succeed("credentials " + secret + " retire shop");
 
-            for (final Spawned ended : List.of(old, watcher)) {
-                assertEquals(1, ended.awaitExit(), ended.err());
-            }
-            assertTrue(old.err().contains("WRONG_CREDENTIALS"), old.err());
+            // They keep trying for a while, because their login file may be about to change.
+            old.awaitErr("retrying");
+            watcher.awaitErr("retrying");
             assertEquals(0, write("renewed", "orders").exitCode());
             assertEquals("record", renewed.line());
+            assertFalse(renewed.err().contains("retrying"), renewed.err());
+            old.terminate();
+            assertNull(old.line());
         }
     }
 

@@ -17,9 +17,9 @@ class LoginExchangeTest {
     private static final Login ALICE = Login.of("alice", SECRET);
 
     @Test
-    void aMissingSignatureIsRefusedOnlyIfRequired() {
-        final LoginExchange lenient = new LoginExchange(ALICE, LoginPlace.SEQUENCER);
-        final LoginExchange strict = new LoginExchange(ALICE.requiringServerSignature(), LoginPlace.SEQUENCER);
+    void aMissingSignatureIsRefusedUnlessTheLoginAcceptsThat() {
+        final LoginExchange lenient = new LoginExchange(ALICE.acceptingUnsignedServers(), LoginPlace.SEQUENCER);
+        final LoginExchange strict = new LoginExchange(ALICE, LoginPlace.SEQUENCER);
         challenge(lenient, SECRET);
         final LoginCheck server = challenge(strict, SECRET);
         assertTrue(lenient.acceptsServer());

@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** What a gateway answers to a client that logs in. */
 public final class LoginResponseFuzz {
-    private static final Login ALICE = Login.of("alice", "a secret of alice");
+    private static final Login ALICE = Login.of("alice", "a secret of alice").acceptingUnsignedServers();
 
     private LoginResponseFuzz() {}
 

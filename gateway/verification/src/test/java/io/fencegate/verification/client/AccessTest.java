@@ -169,7 +169,8 @@ class AccessTest {
         launch(LoginConfig.anonymous(2));
         final FencegateClient first = connect(base());
         first.acquire("a", TTL, Duration.ZERO);
-        final FencegateClient second = connect(base().withCredentials("alice", secret("alice")));
+        final FencegateClient second =
+                connect(base().withLogin(Login.of("alice", secret("alice")).acceptingUnsignedServers()));
         second.acquire("b", TTL, Duration.ZERO);
         refused(LeaseVerdict.NOT_ALLOWED, () -> second.access().allow(new AccessRule("alice", "", Right.ALL), 0));
         assertEquals(new AccessRules(0, List.of()), first.access().rules());
