@@ -153,7 +153,7 @@ class GatewayRestoreTest {
     }
 
     @Test
-    void theEmptyMarkOfAnEarlierReleaseMeansTheLongestDelay() throws IOException {
+    void aMarkWithoutANumberMeansTheLongestDelay() throws IOException {
         Files.createFile(Files.createDirectory(data).resolve("sequencer.lost"));
 
         assertEquals(86_460_000, grantDelayOfUp());

@@ -15,7 +15,7 @@ import java.util.Map;
 /**
  * The file {@code sequencer.lost}, which marks a directory of {@code up} that was restored without its sequencer. The
  * holders of the lost one may still work, so a new one must outwait their leases. The file has that delay in
- * milliseconds, or is empty for the longest one.
+ * milliseconds. If it cannot be read, the longest delay applies.
  *
  * <p>Stateless and thread-safe.
  */
