@@ -84,7 +84,7 @@ final class Pods implements TestedCluster {
                 "the first pod to wait for the creation",
                 () -> !sequencer.pods().isEmpty()
                         && !sequencer.pod(0).get("metrics", "/health/live").isEmpty());
-        exec("fencegate " + (isServer ? "server" : "sequencer") + " create");
+        exec("fencegate server create");
         awaitHealthy();
         exec("fencegate sequencer access allow " + PRINCIPAL + " '' acquire watch");
     }

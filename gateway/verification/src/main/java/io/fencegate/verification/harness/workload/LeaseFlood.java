@@ -34,8 +34,8 @@ public final class LeaseFlood {
 
     /** How often all leases are renewed, and so how fast the sequencer's log grows. */
     public enum Pace {
-        /** Once a second. */
-        IDLE(1000),
+        /** Every three seconds. */
+        IDLE(3000),
         /** About 1 MiB of log a second. */
         STEADY(50),
         /** As fast as the sequencer responds. */
