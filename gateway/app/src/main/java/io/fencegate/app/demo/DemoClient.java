@@ -1,7 +1,7 @@
 package io.fencegate.app.demo;
 
 import io.fencegate.app.process.LineMessage;
-import io.fencegate.app.process.RequestReader;
+import io.fencegate.app.process.LineReader;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LastRecord;
@@ -57,9 +57,10 @@ public final class DemoClient {
     }
 
     private void serve() throws IOException, InterruptedException {
-        final RequestReader requests = RequestReader.of(System.in);
+        final LineReader requests = new LineReader(System.in, "input");
         while (!requests.hasEnded()) {
-            final LineMessage request = requests.take(POLL_MS);
+            final LineMessage request =
+                    requests.take(POLL_MS).map(LineMessage::parse).orElse(null);
             if (request == null) {
                 client.poll();
                 storage.poll();

@@ -3,6 +3,7 @@ package io.fencegate.app.lifecycle;
 import io.fencegate.proxy.relay.GradualClose;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -47,21 +48,14 @@ public final class ShutdownSignal implements AutoCloseable {
 
     /** Also requests shutdown when a stream, such as standard input, ends. */
     public void requestAtEndOf(final InputStream in) {
-        final Thread watcher = new Thread(
-                () -> {
-                    try {
-                        while (in.read() >= 0) {
-                            // Only the end of the input matters.
-                            continue;
-                        }
-                    } catch (final IOException broken) {
-                        requested.countDown();
-                    }
-                    requested.countDown();
-                },
-                "end-of-input");
-        watcher.setDaemon(true);
-        watcher.start();
+        Thread.ofPlatform().name("end-of-input").daemon().start(() -> {
+            try {
+                in.transferTo(OutputStream.nullOutputStream());
+            } catch (final IOException broken) {
+                // That ends the input too.
+            }
+            requested.countDown();
+        });
     }
 
     /** Blocks until shutdown is requested. */

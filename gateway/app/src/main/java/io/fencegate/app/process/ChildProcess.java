@@ -3,20 +3,16 @@ package io.fencegate.app.process;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.assembly.config.EnvironmentSettings;
-import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -31,36 +27,28 @@ import java.util.stream.Stream;
 public final class ChildProcess implements AutoCloseable {
     private static final long END_TIMEOUT_SECONDS = 5;
     private static final long STOP_POLL_INTERVAL_NS = 1_000_000;
-    private static final String END = "\0";
 
     private final String name;
     private final Path log;
     private final Process process;
     private final OutputStream input;
-    private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+    private final LineReader output;
 
     private ChildProcess(final String name, final Path log, final Process process) {
         this.name = name;
         this.log = log;
         this.process = process;
         input = process.getOutputStream();
-        final Thread reader = new Thread(this::readLines, "output-of-" + name);
-        reader.setDaemon(true);
-        reader.start();
+        output = new LineReader(process.getInputStream(), "output-of-" + name);
     }
 
     /**
-     * Starts a JVM with this one's flags, without waiting until it is ready.
+     * Starts a JVM, without waiting until it is ready.
      *
      * @param name the name of the process and of its log
      * @param directory the directory for the log
      * @param main the main class and its arguments
      */
-    static ChildProcess start(final String name, final Path directory, final List<String> main) {
-        return start(name, directory, flags(), main);
-    }
-
-    /** Like {@link #start(String, Path, List)}, with the given JVM flags. */
     public static ChildProcess start(
             final String name, final Path directory, final List<String> flags, final List<String> main) {
         final List<String> command = new ArrayList<>();
@@ -72,7 +60,7 @@ public final class ChildProcess implements AutoCloseable {
         return startCommand(name, directory, command);
     }
 
-    /** Like {@link #start(String, Path, List)}, for any program and its arguments. */
+    /** Like {@link #start}, for any program and its arguments. */
     public static ChildProcess startCommand(final String name, final Path directory, final List<String> command) {
         try {
             final Path log = Files.createDirectories(directory).resolve(name + ".log");
@@ -120,20 +108,7 @@ public final class ChildProcess implements AutoCloseable {
      * @throws CommandException NOT_REACHABLE if the process has exited, or the timeout passes
      */
     public String await(final long timeoutMs) {
-        try {
-            final String line = lines.poll(timeoutMs, TimeUnit.MILLISECONDS);
-            if (line == null) {
-                throw lost("no output for " + timeoutMs + " ms");
-            }
-            if (line.equals(END)) {
-                lines.add(END);
-                throw lost("it ended with exit code " + process.waitFor());
-            }
-            return line;
-        } catch (final InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw lost("interrupted while waiting for it");
-        }
+        return next(timeoutMs).orElseThrow(() -> lost("no output for " + timeoutMs + " ms"));
     }
 
     /**
@@ -142,7 +117,7 @@ public final class ChildProcess implements AutoCloseable {
      * @throws CommandException NOT_REACHABLE if the process has exited
      */
     public String poll() {
-        return lines.isEmpty() ? null : await(0);
+        return next(0).orElse(null);
     }
 
     /** Returns whether the process exists; it may be paused. */
@@ -153,15 +128,6 @@ public final class ChildProcess implements AutoCloseable {
     /** Returns the exit code of a process that has exited. */
     public int exitCode() {
         return process.exitValue();
-    }
-
-    /** Returns the CPU time that the process has used, or 0 if it has exited. */
-    public long cpuTimeNs() {
-        return process.toHandle()
-                .info()
-                .totalCpuDuration()
-                .map(Duration::toNanos)
-                .orElse(0L);
     }
 
     /** Pauses the process with SIGSTOP, as a long garbage collection would, and waits until all its threads stop. */
@@ -248,17 +214,17 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    private void readLines() {
-        try (BufferedReader reader =
-                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
-            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                lines.add(line);
+    private Optional<String> next(final long timeoutMs) {
+        try {
+            final Optional<String> line = output.take(timeoutMs);
+            if (output.hasEnded()) {
+                throw lost("it ended with exit code " + process.waitFor());
             }
-        } catch (final IOException ended) {
-            lines.add(END);
-            return;
+            return line;
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw lost("interrupted while waiting for it");
         }
-        lines.add(END);
     }
 
     private CommandException lost(final String reason) {

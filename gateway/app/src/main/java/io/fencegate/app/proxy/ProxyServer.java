@@ -32,7 +32,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.agrona.CloseHelper;
@@ -46,9 +45,15 @@ import org.slf4j.event.Level;
  * <p>Runs on the main thread.
  */
 public final class ProxyServer implements HostProxy {
-    private static final String READY = "READY";
-    private static final String STARTING = "STARTING";
-    private static final String STOPPING = "STOPPING";
+    /** The names are those that {@code status} and the health checks show. */
+    private enum Readiness {
+        STARTING,
+        READY,
+        NO_SEQUENCER,
+        NO_GATEWAY,
+        STOPPING
+    }
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /** How long the start waits for the servers, so that a health check right after it passes if they run. */
@@ -76,10 +81,8 @@ public final class ProxyServer implements HostProxy {
     private Proxy proxy;
 
     private Map<Setting<?>, String> servers = Map.of();
-    private String readiness = STARTING;
+    private Readiness readiness = Readiness.STARTING;
     private String lastWarning;
-
-    private boolean isDraining;
 
     private ProxyServer(final Plan plan, final Components components) {
         this.plan = plan;
@@ -258,7 +261,7 @@ public final class ProxyServer implements HostProxy {
             return true;
         }
         warn("the proxy closes its connections gradually; a second signal stops it at once");
-        isDraining = true;
+        changeTo(Readiness.STOPPING);
         publish();
         return false;
     }
@@ -279,7 +282,9 @@ public final class ProxyServer implements HostProxy {
         if (proxy != null && !proxy.isRunning()) {
             return;
         }
-        updateReadiness();
+        if (readiness != Readiness.STOPPING) {
+            changeTo(currentReadiness());
+        }
         final Map<String, Object> values = new LinkedHashMap<>();
         values.put("READINESS", readiness);
         values.put("LISTEN", address());
@@ -294,17 +299,19 @@ public final class ProxyServer implements HostProxy {
         }
     }
 
-    private void updateReadiness() {
-        final String unreachable = proxy == null ? null : proxy.unreachableServer();
-        final String next;
-        if (isDraining) {
-            next = STOPPING;
-        } else if (unreachable != null) {
-            next = "NO_" + unreachable.toUpperCase(Locale.ROOT);
-        } else {
-            next = proxy == null ? STARTING : READY;
+    private Readiness currentReadiness() {
+        if (proxy == null) {
+            return Readiness.STARTING;
         }
-        if (!next.equals(readiness)) {
+        return switch (proxy.unreachableServer()) {
+            case null -> Readiness.READY;
+            case "sequencer" -> Readiness.NO_SEQUENCER;
+            default -> Readiness.NO_GATEWAY;
+        };
+    }
+
+    private void changeTo(final Readiness next) {
+        if (next != readiness) {
             ServerLog.writeLater(Level.INFO, "the proxy's state has changed: readiness=" + next);
             readiness = next;
         }

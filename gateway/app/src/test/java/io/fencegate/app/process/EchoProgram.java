@@ -7,9 +7,9 @@ public final class EchoProgram {
     /** Runs until standard input ends. */
     public static void main(final String[] args) throws InterruptedException {
         System.out.println(LineMessage.of("ready").with("first", args[0]));
-        final RequestReader orders = RequestReader.of(System.in);
+        final LineReader orders = new LineReader(System.in, "input");
         while (!orders.hasEnded()) {
-            final LineMessage order = orders.take(100);
+            final LineMessage order = orders.take(100).map(LineMessage::parse).orElse(null);
             if (order != null) {
                 System.out.println(order.with("again", true));
             }

@@ -1,7 +1,6 @@
 package io.fencegate.assembly.directory;
 
 import io.fencegate.assembly.report.AssemblyException;
-import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalRole;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.replica.MemberConfig;
@@ -49,20 +48,6 @@ public final class GatewayDirectory {
         return !memberJournals(directory).isEmpty() || PartitionDirectories.countOf(directory) > 0;
     }
 
-    /**
-     * Returns the floor for {@code up}: the operator's, or none if nothing was ever granted in the directory. Call it
-     * before the sequencer starts.
-     */
-    public static Floor floorOf(final Path directory, final Floor given) {
-        if (given.isGiven() || DataDirectory.hadJournal(directory)) {
-            return given;
-        }
-        if (Files.notExists(DataDirectory.sequencer(directory))) {
-            DataDirectory.createJournalDirectory(members(directory));
-        }
-        return Files.exists(members(directory)) ? Floor.NOTHING_LOST : given;
-    }
-
     /** Returns whether the directory has the journal of a member that {@code up} does not run. */
     public static boolean holdsSeparateMember(final Path directory) {
         return countOf(directory) == 0 && !memberJournals(directory).isEmpty();
@@ -97,7 +82,8 @@ public final class GatewayDirectory {
         return "gateways-" + count + ".begun";
     }
 
-    private static Path members(final Path directory) {
+    /** Returns the parent of the members' directories. */
+    public static Path members(final Path directory) {
         return directory.resolve("gateway");
     }
 }

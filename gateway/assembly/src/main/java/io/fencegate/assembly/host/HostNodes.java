@@ -151,7 +151,8 @@ final class HostNodes implements AutoCloseable {
                 () -> configuration.get(Settings.SEQUENCER_MEMBERS),
                 sequencer().orElseThrow()::counters,
                 components);
-        components.add(HostEndpoints.publish(settings, directory, setup.listener()));
+        components.add(
+                HostEndpoints.publish(settings, directory, servers.sequencer().orElseThrow()));
         new ResizeFiles(directory).deletePrevious();
     }
 

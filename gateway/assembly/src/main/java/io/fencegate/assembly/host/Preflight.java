@@ -58,19 +58,15 @@ final class Preflight {
         SharedMemory.require(List.of(memory.deployedNode(DataDirectory.sequencer(setup.directory()), plan.node())));
         SharedMemory.requireForMembers(List.of(memory.gatewayMember(setup.directory(), plan.node())));
         LayoutCheck.require(setup.planOf(plan));
-        // Its constructor validates the settings and the ports.
+        // This validates the member's settings and ports.
         new GatewayMembers(setup.planOf(plan), new Components(() -> false, setup.listener()));
         final String bindHost = configuration
                 .get(Settings.BIND_ADDRESS)
                 .orElse(HostPort.parse("member", plan.address(), 0).host());
         final List<DatagramSocket> sockets = new ArrayList<>();
         try {
-            final MemberAddress member = MemberAddresses.GATEWAY.parse(ClusterSettings.gatewayOf(plan.address()));
             bind(bindHost, MemberAddresses.SEQUENCER.parse(plan.address()).ingressPort())
                     .close();
-            bind(bindHost, member.ingressPort()).close();
-            bind(bindHost, member.ingressPort() + 1).close();
-            TcpPort.requireFree(new InetSocketAddress(bindHost, member.archivePort()));
             raftPortsOf(plan.address()).forEach(port -> sockets.add(bind(bindHost, port)));
             ListFollower.othersOf(plan).forEach(other -> requireReached(plan, other, sockets));
         } finally {

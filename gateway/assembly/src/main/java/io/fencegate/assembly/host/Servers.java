@@ -139,7 +139,7 @@ public final class Servers {
     /** Reports the member's progress with other settings, because a check-in names the members. */
     void restartCheckIns(final Configuration settings, final GatewayMember member) {
         checks.close();
-        checks = StartChecks.ofGateway(settings, checkWait(), listener);
+        checks = new StartChecks(plan.withConfiguration(settings), "", keys, listener);
         checks.onStarted(settings, plan.directory(), plan.node(), member::position, member::fenceHighest);
         checks.startReports();
     }
@@ -206,7 +206,8 @@ public final class Servers {
         try {
             if (creates || site.stored().exists()) {
                 final Floor floor = creates ? Floor.NOTHING_LOST : Floor.NOT_GIVEN;
-                Preparation.run(site, floor, false, CREATION_WAIT, checkWait(), listener);
+                Preparation.run(
+                        site, floor, false, CREATION_WAIT, plan.checkWait().orElse(StartChecks.WAIT_DEFAULT), listener);
             }
         } catch (final AssemblyException refused) {
             throw StartChecks.atStart(refused);
@@ -221,10 +222,11 @@ public final class Servers {
             final Path driver = Drivers.directory(plan.configuration(), plan.directory());
             endpoints.with(Settings.CLIENT_AERON_DIRECTORY, driver.toString());
         }
-        checks = newChecks();
+        final String registry = sequencer != null && plan.preset() == Preset.UP ? sequencer.ingressEndpoints() : "";
+        checks = new StartChecks(plan, registry, keys, listener);
         components.<AutoCloseable>add(() -> checks.close());
         if (plan.preset() == Preset.GATEWAY && plan.checkWait().isEmpty()) {
-            checks.awaitSequencer(plan.configuration(), plan.directory(), plan.node(), components::checkDuringStartUp);
+            checks.awaitSequencer(components::checkDuringStartUp);
         }
         if (plan.preset() == Preset.GATEWAY) {
             RuleFollower.start(plan.configuration(), components);
@@ -250,27 +252,14 @@ public final class Servers {
         return Optional.of(guard);
     }
 
-    private StartChecks newChecks() {
-        if (!plan.preset().isWholeDeployment()) {
-            return StartChecks.ofGateway(plan.configuration(), checkWait(), listener);
-        }
-        final String registry = sequencer != null && plan.preset() == Preset.UP ? sequencer.ingressEndpoints() : "";
-        return StartChecks.ofUp(plan.configuration(), plan.directory(), registry, keys, plan.replaces(), listener);
-    }
-
     private LocalGateway.Launch launch() {
-        return new LocalGateway.Launch(
-                driverDirectory(), keys, epoch.isFounding() ? checks.onlyAfterStart() : checks, member -> {
-                    final MemberConfig following = member.withTopology(epoch.gateway());
-                    return pinning.map(layout -> layout.place(following)).orElse(following);
-                });
+        return new LocalGateway.Launch(driverDirectory(), keys, checks, epoch.isFounding(), member -> {
+            final MemberConfig following = member.withTopology(epoch.gateway());
+            return pinning.map(layout -> layout.place(following)).orElse(following);
+        });
     }
 
     private String driverDirectory() {
         return endpoints.values().getOrDefault(Settings.CLIENT_AERON_DIRECTORY.name(), "");
-    }
-
-    private Duration checkWait() {
-        return plan.checkWait().orElse(StartChecks.WAIT_DEFAULT);
     }
 }

@@ -4,6 +4,7 @@ import io.aeron.driver.MediaDriver;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.driver.Drivers;
+import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.registry.SequencerRegistry;
 import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.report.AssemblyException;
@@ -42,74 +43,44 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
 
     private static final Duration WAIT_OF_UP = Duration.ofSeconds(10);
 
+    private final Plan plan;
     private final SequencerRegistry registry;
     private final CheckInAgent agent;
     private final AssemblyListener listener;
     private final Duration wait;
     private final Site.Starter starter;
     private final String endpoints;
-    private final boolean isExternal;
-    private final boolean replaces;
+
     private Floor floorStarted = Floor.NOT_GIVEN;
     private boolean isCreating;
     private boolean hasFailed;
 
-    private StartChecks(
-            final Configuration configuration,
+    /**
+     * Starts nothing. The checks of a whole deployment also do the work of {@code init}.
+     *
+     * @param ownSequencer the endpoints of a whole deployment's sequencer; empty for no check-ins
+     */
+    public StartChecks(
+            final Plan plan,
+            final String ownSequencer,
             final Optional<SealKeyFile> keys,
-            final Function<Configuration, MediaDriver> drivers,
-            final Site.Starter starter,
-            final Duration wait,
-            final boolean replaces,
             final AssemblyListener listener) {
-        this.starter = starter;
-        this.wait = wait;
-        this.replaces = replaces;
+        this.plan = plan;
         this.listener = listener;
-        isExternal = configuration.get(Settings.TOKENS_ISSUER).isExternal();
+        final boolean isUp = plan.preset().isWholeDeployment();
+        final Configuration given = plan.configuration();
+        final boolean lacksLogin =
+                given.get(Settings.SEQUENCER_CREDENTIALS_FILE).isPresent()
+                        && given.get(Settings.CLIENT_CREDENTIALS_FILE).isEmpty();
+        final Configuration configuration = isUp ? withSequencer(given, lacksLogin ? "" : ownSequencer) : given;
+        final Function<Configuration, MediaDriver> drivers = isUp
+                ? settings -> Drivers.launchForCheckInsOfUp(settings, plan.directory())
+                : Drivers::launchForCheckIns;
+        starter = isUp ? Site.Starter.UP : Site.Starter.GATEWAY;
+        wait = plan.checkWait().orElse(isUp ? WAIT_OF_UP : WAIT_DEFAULT);
         endpoints = SequencerRegistry.endpointsOf(configuration);
         registry = new SequencerRegistry(configuration, keys, drivers, listener);
         agent = new CheckInAgent(registry, listener);
-    }
-
-    /** Returns the checks of {@code fencegate gateway}, which waits up to {@code wait} for the sequencer. */
-    public static StartChecks ofGateway(
-            final Configuration configuration, final Duration wait, final AssemblyListener listener) {
-        return new StartChecks(
-                configuration,
-                SealKeyFile.configured(configuration),
-                Drivers::launchForCheckIns,
-                Site.Starter.GATEWAY,
-                wait,
-                false,
-                listener);
-    }
-
-    /**
-     * Returns the checks of {@code fencegate up}, which also does the work of {@code init}.
-     *
-     * @param directory its data directory
-     * @param ingress the endpoints of its own sequencer; empty if tokens are external
-     * @param replaces whether a gateway that would be refused starts with a new floor instead
-     */
-    public static StartChecks ofUp(
-            final Configuration configuration,
-            final Path directory,
-            final String ingress,
-            final Optional<SealKeyFile> keys,
-            final boolean replaces,
-            final AssemblyListener listener) {
-        final boolean lacksLogin =
-                configuration.get(Settings.SEQUENCER_CREDENTIALS_FILE).isPresent()
-                        && configuration.get(Settings.CLIENT_CREDENTIALS_FILE).isEmpty();
-        return new StartChecks(
-                withSequencer(configuration, lacksLogin ? "" : ingress),
-                keys,
-                settings -> Drivers.launchForCheckInsOfUp(settings, directory),
-                Site.Starter.UP,
-                WAIT_OF_UP,
-                replaces,
-                listener);
     }
 
     @Override
@@ -123,12 +94,8 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
      *
      * @param whileWaiting may throw to end the wait
      */
-    public void awaitSequencer(
-            final Configuration configuration,
-            final Path directory,
-            final OptionalInt member,
-            final Runnable whileWaiting) {
-        final Site site = siteOf(configuration, directory, member);
+    public void awaitSequencer(final Runnable whileWaiting) {
+        final Site site = siteOf(plan.configuration(), plan.directory(), plan.node());
         if (!Preparation.explained(site, () -> needsResponse(site))) {
             return;
         }
@@ -178,7 +145,7 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
         isCreating = !sites.get(0).isMember() && !sites.get(0).stored().exists();
         final GatewayStart start = new GatewayStart(sites, registry, wait, listener::onNotice);
         try {
-            floorStarted = Preparation.explained(sites.get(0), () -> start.check(floor, replaces));
+            floorStarted = Preparation.explained(sites.get(0), () -> start.check(floor, plan.replaces()));
         } catch (final AssemblyException refused) {
             throw atStart(refused);
         }
@@ -225,30 +192,6 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
         agent.add(site, server.get(), actsAsInit ? stored.with(Intent.REPLACE) : stored, position, fenceHighest);
     }
 
-    /** Returns these checks for a directory that a resize has just made, and whose sequencer does not serve yet. */
-    public ServerChecks onlyAfterStart() {
-        return new ServerChecks() {
-            @Override
-            public Floor beforeStart(
-                    final Configuration configuration,
-                    final Path directory,
-                    final List<Integer> members,
-                    final Floor floor) {
-                return floor;
-            }
-
-            @Override
-            public void onStarted(
-                    final Configuration configuration,
-                    final Path directory,
-                    final OptionalInt member,
-                    final LongSupplier position,
-                    final LongSupplier fenceHighest) {
-                StartChecks.this.onStarted(configuration, directory, member, position, fenceHighest);
-            }
-        };
-    }
-
     /** Ends the reports without a last one, because the sequencer is retired. */
     public void abandon() {
         agent.abandon();
@@ -256,7 +199,8 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
 
     /** Starts the reports of the servers that have started, and waits for the first ones if the sequencer responds. */
     public void startReports() {
-        if (endpoints.isEmpty() && !isExternal) {
+        if (endpoints.isEmpty()
+                && !plan.configuration().get(Settings.TOKENS_ISSUER).isExternal()) {
             listener.onNotice(RefusalText.unchecked(
                     starter == Site.Starter.UP
                             ? "the sequencer requires a login; set client.credentials.file"

@@ -145,7 +145,8 @@ public final class GatewayMembers implements LocalGateway {
 
     private void launch(final List<Integer> stopped, final Floor given, final Launch launch) {
         final SealKey.Source keys = Gateways.keySource(launch.keys(), listener);
-        final Floor floor = launch.checks().beforeStart(configuration, directory, stopped, given);
+        final Floor floor =
+                launch.isFounding() ? given : launch.checks().beforeStart(configuration, directory, stopped, given);
         final Sealing sealing = StoredSealing.open(configuration, launch.keys(), directory, StoredSealing.Role.GATEWAY);
         final UnaryOperator<MemberConfig> sealed =
                 config -> launch.placement().apply(config).withSealing(sealing);

@@ -6,6 +6,7 @@ import io.fencegate.assembly.config.ClientSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.process.HaltCleanup;
 import io.fencegate.assembly.report.AssemblyException;
@@ -163,12 +164,15 @@ public final class Gateways {
         if (DataDirectory.hadJournal(directory)) {
             return given;
         }
-        final Path journal = DataDirectory.journalOf(configuration, directory);
+        final boolean isReplicated = Settings.isReplicated(configuration);
+        final Path journal =
+                isReplicated ? GatewayDirectory.members(directory) : DataDirectory.journalOf(configuration, directory);
         if (Files.notExists(DataDirectory.sequencer(directory))) {
             DataDirectory.createJournalDirectory(journal);
         }
         try {
-            final boolean mayHaveHadJournal = Files.notExists(journal) || new JournalDirectory(journal).holdsJournal();
+            final boolean mayHaveHadJournal =
+                    Files.notExists(journal) || !isReplicated && new JournalDirectory(journal).holdsJournal();
             return mayHaveHadJournal || given.isGiven() ? given : Floor.NOTHING_LOST;
         } catch (final JournalForeignException foreign) {
             throw new AssemblyException(FailureKind.INVALID, foreign.getMessage());

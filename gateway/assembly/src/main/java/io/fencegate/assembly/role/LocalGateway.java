@@ -17,10 +17,15 @@ public sealed interface LocalGateway permits SingleGateway, GatewayMembers {
      * @param driver the directory of the media driver that a single gateway shares with its clients
      * @param keys the seal keys
      * @param checks of each gateway's directory
+     * @param isFounding whether a resize has just made a member's directory, whose sequencer does not serve yet
      * @param placement gives a member its cores and the addresses that it follows
      */
     record Launch(
-            String driver, Optional<SealKeyFile> keys, ServerChecks checks, UnaryOperator<MemberConfig> placement) {}
+            String driver,
+            Optional<SealKeyFile> keys,
+            ServerChecks checks,
+            boolean isFounding,
+            UnaryOperator<MemberConfig> placement) {}
 
     /**
      * Starts what is not running, and waits until the gateway serves.

@@ -5,7 +5,6 @@ import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.ThreadsMode;
 import io.fencegate.assembly.directory.DataDirectory;
-import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.directory.PartitionDirectories;
 import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.process.Components;
@@ -104,10 +103,7 @@ public final class LocalGateways {
     /** Plans a gateway of {@code up}, which needs no floor for its first journal. */
     private void planOwn(final Plan own) {
         final LocalGateway gateway = gatewayOf(own);
-        final Floor floor = switch (gateway) {
-            case GatewayMembers _ -> GatewayDirectory.floorOf(own.directory(), own.floor());
-            case SingleGateway _ -> Gateways.floorOf(own.configuration(), own.directory(), own.floor());
-        };
+        final Floor floor = Gateways.floorOf(own.configuration(), own.directory(), own.floor());
         planned.add(new Planned(gateway, own.directory(), floor));
     }
 
