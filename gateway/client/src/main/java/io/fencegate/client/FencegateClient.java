@@ -787,6 +787,11 @@ public final class FencegateClient implements AutoCloseable {
         return link.delay();
     }
 
+    /** {@return whether a gateway is configured} Internal. */
+    public boolean hasGateway() {
+        return gateways != null;
+    }
+
     private void checkGateway() {
         if (isClosed || gateways == null) {
             throw new IllegalStateException(

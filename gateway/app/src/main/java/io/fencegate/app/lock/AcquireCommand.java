@@ -4,8 +4,13 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.output.OutputClosedException;
 import io.fencegate.app.output.Terminal;
-import io.fencegate.client.FencegateClient;
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.connection.engine.acquire.CommandTenure;
 import io.fencegate.client.lease.Lease;
+import io.fencegate.client.semaphore.Deadline;
+import java.time.Duration;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** {@code fencegate acquire}: acquires a lease and prints its ticket. */
@@ -37,17 +42,22 @@ public final class AcquireCommand extends LeasingCommand {
     }
 
     @Override
-    int onGranted(final FencegateClient client, final Lease granted, final SignalForwarder signals) {
-        final Lease lease = fence(client, granted);
-        if (signals.hasSignal()) {
-            release(client, lease.grant());
-            return endedBySignal(signals);
+    Optional<HeldLock> tryAcquire(final FencegateConnection gate, final Deadline deadline) throws InterruptedException {
+        final Optional<HeldLock> held = super.tryAcquire(gate, deadline);
+        if (held.isPresent() && !hasQueued()) {
+            warnOfShortTtl(timeToLive(), deadline.startNs());
         }
+        return held;
+    }
+
+    @Override
+    int onGranted(final CommandTenure granted, final SignalForwarder signals) {
+        final Lease lease = granted.confirmed();
         try {
             print(Formats.lease("GRANTED", lease), lease.ticket());
         } catch (final OutputClosedException closed) {
             // Nobody received the ticket, so the lease would block the resource for its whole TTL.
-            release(client, lease.grant());
+            release(granted, Duration.ZERO);
             throw closed;
         }
         return ExitCode.DONE.code();

@@ -1,27 +1,26 @@
 package io.fencegate.app.lock;
 
+import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.ClientCommand;
 import io.fencegate.app.request.ClientErrors;
 import io.fencegate.app.request.Durations;
-import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.connection.FencedMutex;
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.connection.engine.acquire.CommandTenure;
 import io.fencegate.client.error.DeniedException;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.NotReachableException;
-import io.fencegate.client.error.WaitCancelledException;
-import io.fencegate.client.lease.Lease;
-import io.fencegate.client.lease.PendingLease;
-import io.fencegate.client.session.lease.LeaseState;
-import io.fencegate.core.grant.Grant;
+import io.fencegate.client.error.WaitTimedOutException;
+import io.fencegate.client.semaphore.Deadline;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,14 +31,10 @@ import picocli.CommandLine.Parameters;
  * <p>Runs on the main thread.
  */
 abstract class LeasingCommand extends ClientCommand {
-    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final String TTL_DEFAULT = "30s";
 
     private static final String WAIT_DEFAULT = "10s";
-
-    /** The verdicts that say that another client holds the lease. */
-    static final Set<LeaseVerdict> HELD = Set.of(LeaseVerdict.DENIED, LeaseVerdict.WAIT_TIMED_OUT);
 
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the resource: UTF-8, 1 to 128 bytes.")
     private String name;
@@ -60,6 +55,7 @@ abstract class LeasingCommand extends ClientCommand {
 
     private Duration timeToLive;
     private Duration waitTime;
+    private LockProgress shown;
 
     LeasingCommand(final Terminal terminal) {
         super(terminal, Target.BOTH);
@@ -76,81 +72,117 @@ abstract class LeasingCommand extends ClientCommand {
     @Override
     protected final int execute(final FencegateClient client) {
         final SignalForwarder signals = SignalForwarder.install();
-        final Lease lease;
+        final Deadline deadline = Deadline.after(waitTime);
+        shown = new LockProgress(terminal(), progress(), name);
         try {
-            lease = acquire(client, signals);
-        } catch (final WaitCancelledException cancelled) {
+            signals.interrupting(() -> awaitSequencer(client, deadline));
+            try (FencegateConnection gate =
+                    FencegateConnection.ofCommand(client, Duration.ofNanos(timeoutNs()), shown)) {
+                final Optional<HeldLock> held = signals.interrupting(() -> acquire(gate, deadline));
+                return held.isPresent() ? onAcquired(held.get().delegate(), signals) : onTaken();
+            }
+        } catch (final InterruptedException signalled) {
             return endedBySignal(signals);
-        } catch (final LeaseRefusedException refused) {
-            final long withheldMs = withheldMs(client, refused);
-            if (withheldMs > 0) {
-                throw ClientErrors.withheld(refused, withheldMs);
+        }
+    }
+
+    /** Waits for any response, which proves the address and the login. An outage may last for the whole wait. */
+    static Void awaitSequencer(final FencegateClient client, final Deadline deadline) {
+        while (true) {
+            try {
+                client.describe("fencegate");
+                return null;
+            } catch (final LeaseRefusedException responded) {
+                return null;
+            } catch (final NotReachableException silent) {
+                if (deadline.hasPassed() || Thread.currentThread().isInterrupted()) {
+                    throw silent;
+                }
             }
-            if (skipsIfHeld() && HELD.contains(refused.verdict())) {
-                return 0;
+        }
+    }
+
+    private Optional<HeldLock> acquire(final FencegateConnection gate, final Deadline deadline)
+            throws InterruptedException {
+        try {
+            return tryAcquire(gate, deadline);
+        } catch (final FencegateException failure) {
+            if (failure.getCause() instanceof DeniedException withheld) {
+                throw ClientErrors.withheld(refusalOf(withheld), withheld.remainingMs());
             }
-            throw explain(refused);
-        } catch (final NotReachableException failure) {
-            if (signals.hasSignal()) {
-                return endedBySignal(signals);
+            if (shown.isGranted()) {
+                terminal()
+                        .printNotice(
+                                "giving up the lease, because earlier holders could not be fenced: resource=" + name);
             }
             throw failure;
         }
+    }
+
+    /** Returns the lock once earlier holders are fenced, or empty if it has stayed taken. */
+    Optional<HeldLock> tryAcquire(final FencegateConnection gate, final Deadline deadline) throws InterruptedException {
+        final FencedMutex mutex = gate.mutex(name, timeToLive);
+        final Optional<HeldLock> held =
+                deadline.hasPassed() ? Optional.empty() : mutex.tryAcquire(deadline.remaining());
+        // Only an attempt that does not wait learns who holds the lock.
+        return held.isPresent() ? held : mutex.tryAcquire(Duration.ZERO);
+    }
+
+    private int onTaken() {
+        if (skipsIfHeld()) {
+            return ExitCode.DONE.code();
+        }
+        throw taken();
+    }
+
+    /** Returns the error for a lock that has stayed taken. */
+    RuntimeException taken() {
+        return shown.denial() == null ? new LeaseRefusedException(takenVerdict(), name, 0) : refusalOf(shown.denial());
+    }
+
+    final LeaseVerdict takenVerdict() {
+        return mayWait() ? LeaseVerdict.WAIT_TIMED_OUT : LeaseVerdict.DENIED;
+    }
+
+    private LeaseRefusedException refusalOf(final DeniedException denial) {
+        return mayWait()
+                ? new WaitTimedOutException(name, denial.currentToken(), denial.holder(), denial.identity())
+                : denial;
+    }
+
+    private int onAcquired(final CommandTenure lease, final SignalForwarder signals) {
+        if (lease.isHealed()) {
+            terminal()
+                    .printNotice("the gateway did not accept the lease's token, as happens after a restore, power"
+                            + " loss, a sequencer rebuild or a reclaim of newer fences; the lease was released"
+                            + " and acquired again: resource=" + name() + " token="
+                            + Formats.token(lease.grant().token()));
+        }
         if (signals.hasSignal()) {
-            release(client, lease.grant());
+            release(lease, Duration.ZERO);
             return endedBySignal(signals);
         }
-        return onGranted(client, lease, signals);
+        return onGranted(lease, signals);
     }
 
-    /**
-     * Fences earlier holders, unless the deployment has no gateway. If that fails, it releases the lease and throws.
-     *
-     * @return the lease to use, which may have replaced the given one
-     */
-    final Lease fence(final FencegateClient client, final Lease granted) {
-        if (!hasGateway()) {
-            return granted;
-        }
-        progress().update("waiting for the gateway to fence earlier holders: resource=" + name());
-        Grant grant = granted.grant();
+    /** Has the sequencer end the lease after a delay. Returns how the lease had already ended, or null. */
+    final LeaseLostException release(final CommandTenure lease, final Duration delay) {
         try {
-            final FencedWriter writer = client.openOrHeal(grant);
-            grant = writer.grant();
-            // An open writer would take the resource back from the ticket's user after a reconnect.
-            // A closed one's fence could be reclaimed before it is pinned.
-            writer.abandon();
-            if (grant.token() != granted.token()) {
-                terminal()
-                        .printNotice("the gateway did not accept the lease's token, as happens after a restore, power"
-                                + " loss, a sequencer rebuild or a reclaim of newer fences; the lease was released"
-                                + " and acquired again: resource=" + name() + " token=" + Formats.token(grant.token()));
-            }
-            return grant.equals(granted.grant()) ? granted : client.renew(grant, timeToLive);
-        } catch (final FencegateException unfenced) {
-            terminal()
-                    .printNotice(
-                            "giving up the lease, because earlier holders could not be fenced: resource=" + name());
-            release(client, grant);
-            throw unfenced;
-        }
-    }
-
-    final void release(final FencegateClient client, final Grant grant) {
-        try {
-            client.release(grant);
+            lease.releaseAfter(delay);
         } catch (final LeaseLostException ended) {
-            // The lease has already ended.
-            return;
+            return ended;
         } catch (final FencegateException failure) {
-            reportUnreleased(failure);
+            terminal()
+                    .printNotice("could not release the lease, so it is left to expire"
+                            + (delay.isZero() ? "" : ", which may be before --hold-at-least has passed") + ": ttl="
+                            + ttl + " " + failure.getMessage());
         }
+        return null;
     }
 
-    final void reportUnreleased(final RuntimeException reason) {
-        terminal()
-                .printNotice(
-                        "could not release the lease, so it is left to expire: ttl=" + ttl + " " + reason.getMessage());
+    /** Returns whether the command has waited behind another holder. */
+    final boolean hasQueued() {
+        return shown.hasQueued();
     }
 
     long ttlMinMs() {
@@ -162,71 +194,11 @@ abstract class LeasingCommand extends ClientCommand {
         return false;
     }
 
-    /** Returns the error for a refused acquire. */
-    RuntimeException explain(final LeaseRefusedException refused) {
-        return refused;
-    }
-
     /** Runs the rest of the command with the granted lease, and returns the exit code. */
-    abstract int onGranted(FencegateClient client, Lease lease, SignalForwarder signals);
-
-    /** Returns a name that the command may describe, to learn whether grants are withheld. */
-    String describedName() {
-        return name;
-    }
+    abstract int onGranted(CommandTenure lease, SignalForwarder signals);
 
     /** Returns the end of the message "interrupted by a signal before …". */
     abstract String nextStep();
-
-    /** Returns for how long grants are withheld, if that is why an acquire has failed without a holder; else 0. */
-    private long withheldMs(final FencegateClient client, final LeaseRefusedException refused) {
-        if (!HELD.contains(refused.verdict()) || refused.currentToken() != 0) {
-            return 0;
-        }
-        if (refused instanceof DeniedException denied) {
-            return denied.remainingMs();
-        }
-        try {
-            final LeaseState state = client.describe(describedName());
-            return state.isHeld() ? 0 : state.remainingMs();
-        } catch (final FencegateException unknown) {
-            // The query needs the right to watch, and only improves the message.
-            return 0;
-        }
-    }
-
-    /** Acquires the lease, and shows the queue position while waiting. It throws if there is none. */
-    Lease acquire(final FencegateClient client, final SignalForwarder signals) {
-        final long startNs = System.nanoTime();
-        final PendingLease pending = client.offerAcquire(name, timeToLive, waitTime);
-        int position = 0;
-        boolean isCancelled = false;
-        while (!pending.isDone()) {
-            if (client.poll() == 0) {
-                LockSupport.parkNanos(IDLE_NS);
-            }
-            // The position is 0 again while the acquire is repeated.
-            if (pending.place() != position && pending.place() != 0) {
-                final String message =
-                        "waiting for the lease on resource=" + name + ", position " + pending.place() + " in the queue";
-                if (position == 0) {
-                    progress().beginPhase(message);
-                } else {
-                    progress().update(message);
-                }
-                position = pending.place();
-            }
-            if (signals.hasSignal() && !isCancelled) {
-                pending.cancel();
-                isCancelled = true;
-            }
-        }
-        final Lease lease = pending.lease();
-        if (position == 0) {
-            warnOfShortTtl(timeToLive, startNs);
-        }
-        return lease;
-    }
 
     final int endedBySignal(final SignalForwarder signals) {
         terminal().printNotice("interrupted by a signal before " + nextStep());
@@ -246,10 +218,6 @@ abstract class LeasingCommand extends ClientCommand {
     /** Returns whether the acquire waits in the queue if another client holds the lease. */
     final boolean mayWait() {
         return !waitTime.isZero();
-    }
-
-    final Duration waitTime() {
-        return waitTime;
     }
 
     final Duration timeToLive() {

@@ -10,20 +10,19 @@ import io.fencegate.app.request.Durations;
 import io.fencegate.assembly.config.EnvironmentSettings;
 import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.client.FencePin;
-import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.ConnectionString;
-import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.connection.Permit;
+import io.fencegate.client.connection.engine.acquire.CommandTenure;
 import io.fencegate.client.error.LeaseLostException;
-import io.fencegate.client.error.LeaseRefusedException;
-import io.fencegate.client.lease.Lease;
-import io.fencegate.client.lease.PendingRelease;
-import io.fencegate.client.semaphore.SemaphoreNames;
-import io.fencegate.client.session.lease.LeaseLoss;
+import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.error.PermitsMismatchException;
+import io.fencegate.client.semaphore.Deadline;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -74,8 +73,6 @@ public final class LockCommand extends LeasingCommand {
             Settings.CLUSTER_MEMBERS,
             Settings.CLUSTER_SECRET_FILE);
 
-    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
-
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "CMD", description = "Program and its arguments.")
     private List<String> command;
 
@@ -111,15 +108,14 @@ public final class LockCommand extends LeasingCommand {
                             + " CMD gets its number in FENCEGATE_SLOT.")
     private Integer permits;
 
-    /** Null without {@code --permits}. */
-    private PermitWait permit;
+    /** Null until the command has a permit. */
+    private Permit permit;
 
-    private MinimumHold minimum;
+    private long calledNs;
+
+    private Duration minimum;
     private StopTimes stopTimes;
     private UserCommand program;
-
-    /** Null without a gateway. */
-    private FencePin pin;
 
     public LockCommand(final Terminal terminal) {
         super(terminal);
@@ -129,7 +125,8 @@ public final class LockCommand extends LeasingCommand {
     protected void prepare() {
         super.prepare();
         stopTimes = StopTimes.of(timeToLive(), Durations.read("--grace", grace, 0));
-        minimum = new MinimumHold(Durations.read("--hold-at-least", holdAtLeast, 0), terminal());
+        minimum = Durations.read("--hold-at-least", holdAtLeast, 0);
+        calledNs = System.nanoTime();
         program = UserCommand.of(command);
         program.check("no lease was acquired");
         if (hasSequencer()) {
@@ -160,29 +157,43 @@ public final class LockCommand extends LeasingCommand {
     }
 
     @Override
-    Lease acquire(final FencegateClient client, final SignalForwarder signals) {
+    Optional<HeldLock> tryAcquire(final FencegateConnection gate, final Deadline deadline) throws InterruptedException {
         if (permits == null) {
-            return super.acquire(client, signals);
+            return super.tryAcquire(gate, deadline);
         }
-        permit = new PermitWait(SemaphoreArgument.check(name(), permits, hasGateway()));
+        SemaphoreArgument.check(name(), permits, hasGateway());
         progress().update("waiting for a permit of semaphore=" + name());
-        return permit.acquire(
-                new ClientLocks(client, signals, Duration.ofNanos(timeoutNs()), terminal()), timeToLive(), waitTime());
+        try {
+            permit = gate.semaphore(name(), permits, timeToLive())
+                    .tryAcquire(deadline.remaining())
+                    .orElse(null);
+            return Optional.ofNullable(permit).map(Permit::lock);
+        } catch (final PermitsMismatchException mismatch) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    "PERMITS_MISMATCH: the semaphore has another number of permits: " + mismatch.details()
+                            + "; use that number, or change it with fencegate permits",
+                    details("PERMITS_MISMATCH").put("permits", mismatch.permits()));
+        } catch (final IllegalStateException notASemaphore) {
+            throw new CommandException(ExitCode.REFUSED, notASemaphore.getMessage());
+        }
     }
 
     @Override
-    RuntimeException explain(final LeaseRefusedException refused) {
-        return permit != null && HELD.contains(refused.verdict()) ? permit.allTaken(refused.verdict()) : refused;
-    }
-
-    @Override
-    String describedName() {
-        return permit == null ? name() : SemaphoreNames.settingsOf(name());
+    RuntimeException taken() {
+        if (permits == null) {
+            return super.taken();
+        }
+        return new CommandException(
+                ExitCode.REFUSED,
+                takenVerdict() + ": all permits are taken or awaited: semaphore=" + name() + " permits=" + permits
+                        + "; fencegate leases shows their holders; try again later, or use a longer --wait",
+                details(takenVerdict().name()));
     }
 
     @Override
     String name() {
-        return permit == null ? super.name() : permit.name();
+        return permit == null ? super.name() : permit.lock().name();
     }
 
     @Override
@@ -191,119 +202,84 @@ public final class LockCommand extends LeasingCommand {
     }
 
     @Override
-    int onGranted(final FencegateClient client, final Lease lease, final SignalForwarder signals) {
-        minimum.start();
-        if (skipIfHeld && !mayWait() && !minimum.isTickFree(client, lease, () -> release(client, lease.grant()))) {
-            return 0;
-        }
+    int onGranted(final CommandTenure lease, final SignalForwarder signals) {
+        final Deadline minimumEnd = Deadline.after(minimum);
+        lease.supervise();
         try (ProcessTree tree = new ProcessTree()) {
-            final KeptLease kept = keepFenced(client, lease);
+            if (skipIfHeld && !mayWait() && !isTickFree(lease)) {
+                return ExitCode.DONE.code();
+            }
             progress().close();
-            if (hasGateway()) {
-                pin = new FencePin(client, kept.keeper().lease().grant());
-                pin.poll();
-            }
-            awaitConfirmation(client, kept, signals);
-            return run(client, kept, signals, tree);
+            final SupervisedProcess process = start(lease, signals, tree);
+            return process == null ? endedBySignal(signals) : supervise(lease, process, minimumEnd);
         }
     }
 
-    /** Renews the lease while earlier holders are fenced, because the gateway may take longer than the TTL. */
-    private KeptLease keepFenced(final FencegateClient client, final Lease granted) {
-        final KeptLease kept = new KeptLease(client, granted, terminal());
-        final Lease fenced = fence(client, granted);
-        if (fenced.equals(granted)) {
-            return kept;
-        }
-        kept.keeper().close();
-        return new KeptLease(client, fenced, terminal());
-    }
-
-    /**
-     * Waits for the keeper's first renewal, so that CMD starts under a lease that was confirmed within its TTL. A lease
-     * that was granted too slowly to count as confirmed can still be confirmed by that renewal.
-     */
-    private void awaitConfirmation(final FencegateClient client, final KeptLease kept, final SignalForwarder signals) {
-        final long startNs = System.nanoTime();
-        final long waitNs = Math.min(timeoutNs(), timeToLive().toNanos());
-        while (!kept.isFresh() && !kept.isLost() && !signals.hasSignal() && System.nanoTime() - startNs < waitNs) {
-            if (client.poll() == 0) {
-                LockSupport.parkNanos(IDLE_NS);
+    /** Releases the lease unless CMD is to run. */
+    private boolean isTickFree(final CommandTenure lease) {
+        boolean isFree = false;
+        try {
+            isFree = lease.isTickFree(minimum, calledNs);
+            return isFree;
+        } finally {
+            if (!isFree) {
+                release(lease, Duration.ZERO);
             }
         }
-        final long roundTripNs = System.nanoTime() - startNs;
-        if (signals.hasSignal() || kept.isFresh()) {
-            return;
-        }
-        if (kept.isLost()) {
-            throw lost(kept.loss(), "before CMD was started");
-        }
-        // Nobody else knows the ticket: a lease that was not released would block the resource for its whole TTL.
-        release(client, kept);
-        throw new CommandException(
-                ExitCode.NOT_REACHABLE,
-                "CMD was not started, because the sequencer took too long to confirm the lease: resource=" + name()
-                        + " ttlMs=" + timeToLive().toMillis() + " roundTripMs="
-                        + TimeUnit.NANOSECONDS.toMillis(roundTripNs) + "; use a --ttl that is longer than a round trip",
-                Json.object().put("verdict", "UNCONFIRMED").put("resource", name()));
     }
 
-    private int run(
-            final FencegateClient client, final KeptLease kept, final SignalForwarder signals, final ProcessTree tree) {
-        final Lease lease = kept.keeper().lease();
+    /** Starts CMD, or else releases the lease, whose ticket nobody else knows. Returns null after a signal. */
+    private SupervisedProcess start(final CommandTenure lease, final SignalForwarder signals, final ProcessTree tree) {
         final UserCommand slotted =
                 permit == null ? program : program.with("FENCEGATE_SLOT", Integer.toString(permit.slot()));
-        final UserCommand leased =
-                slotted.with(TICKET_VARIABLE, lease.ticket()).with("FENCEGATE_TOKEN", Long.toString(lease.token()));
-        final SupervisedProcess process;
+        final UserCommand leased = slotted.with(
+                        TICKET_VARIABLE, lease.confirmed().ticket())
+                .with("FENCEGATE_TOKEN", Long.toString(lease.grant().token()));
+        SupervisedProcess process = null;
         try {
-            process = signals.start(() -> SupervisedProcess.start(tree, leased, stopTimes, kept.deadlineNs()));
-        } catch (final CommandException unstarted) {
-            release(client, kept);
-            throw unstarted;
+            if (!lease.isHeld()) {
+                throw failure(lease, "before CMD was started", "CMD was not started");
+            }
+            process = signals.start(() -> SupervisedProcess.start(tree, leased, stopTimes, lease.confirmedUntilNs()));
+            return process;
+        } finally {
+            if (process == null) {
+                release(lease, Duration.ZERO);
+            }
         }
-        if (process == null) {
-            release(client, kept);
-            return endedBySignal(signals);
-        }
+    }
+
+    /** Waits for CMD, ends its process tree, and releases the lease if that is safe. Returns CMD's exit code. */
+    private int supervise(final CommandTenure lease, final SupervisedProcess process, final Deadline minimumEnd) {
         boolean hasEnded = false;
         final ProcessTree.Outcome outcome;
-        try (EndWatch watch = new EndWatch(client, lease)) {
-            hasEnded = renewUntilExit(client, kept, watch, process);
+        try {
+            hasEnded = awaitExit(lease, process);
         } finally {
             outcome = process.stop();
             report(hasEnded ? "the rest of CMD's process tree" : "CMD", outcome);
         }
-        final boolean mayRelease = hasEnded && outcome != ProcessTree.Outcome.SURVIVED;
-        final boolean isLeftToExpire = hasEnded && minimum.holdOn(client, kept, mayRelease);
-        if (mayRelease && !isLeftToExpire) {
-            release(client, kept);
-        } else {
-            kept.keeper().close();
-        }
-        if (kept.isLost()) {
-            throw lost(kept.loss(), hasEnded ? "before CMD exited" : "while CMD was running");
-        }
         if (!hasEnded) {
-            throw unconfirmed();
+            throw failure(lease, "while CMD was running", "CMD was stopped");
+        }
+        LeaseLostException loss = lossOf(lease);
+        final Duration rest = minimumEnd.remaining();
+        if (loss == null && outcome != ProcessTree.Outcome.SURVIVED) {
+            loss = release(lease, rest);
+        } else if (loss == null && rest.isPositive()) {
+            // With survivors, the lease must not end before it would expire.
+            loss = release(lease, Collections.max(List.of(rest, timeToLive())));
+        }
+        if (loss != null) {
+            throw lost(loss, "before CMD exited");
         }
         return process.exitCode();
     }
 
     /** Returns whether CMD ended while the lease was confirmed. */
-    private boolean renewUntilExit(
-            final FencegateClient client, final KeptLease kept, final EndWatch watch, final SupervisedProcess process) {
-        while (!kept.isLost()) {
-            while (client.poll() > 0) {
-                Thread.onSpinWait();
-            }
-            if (watch.poll()) {
-                kept.renewNow();
-            }
-            if (pin != null) {
-                pin.poll();
-            }
-            process.allowUntil(kept.deadlineNs());
+    private static boolean awaitExit(final CommandTenure lease, final SupervisedProcess process) {
+        while (lease.isHeld()) {
+            process.allowUntil(lease.confirmedUntilNs());
             if (process.await()) {
                 return !process.hasExpired();
             }
@@ -327,49 +303,44 @@ public final class LockCommand extends LeasingCommand {
         }
     }
 
-    /** A release without a response is harmless, because the lease expires. */
-    private void release(final FencegateClient client, final KeptLease kept) {
-        if (kept.isLost()) {
-            return;
-        }
-        final PendingRelease release = kept.keeper().release();
-        while (!release.isDone()) {
-            if (client.poll() == 0) {
-                LockSupport.parkNanos(IDLE_NS);
-            }
-        }
-        try {
-            release.check();
-        } catch (final LeaseLostException late) {
-            kept.onLost(late);
-        } catch (final FencegateException failure) {
-            reportUnreleased(failure);
-        }
-    }
-
-    private CommandException lost(final LeaseLoss loss, final String when) {
+    private CommandException lost(final LeaseLostException loss, final String when) {
         final String now = loss.currentToken() == 0
                 ? "nobody holds it now"
                 : "token " + Formats.token(loss.currentToken()) + " of clientId="
                         + Formats.clientId(loss.currentHolder()) + " holds it now";
-        final ObjectNode details = Json.object().put("verdict", "LEASE_LOST").put("resource", name());
-        Formats.putToken(details, loss.token()).put("end", loss.end().name());
+        final ObjectNode details = details("LEASE_LOST");
+        Formats.putToken(details, loss.ourToken()).put("end", loss.end().name());
         if (loss.currentToken() != 0) {
             details.setAll(Json.exact("currentToken", loss.currentToken()))
                     .put("currentClientId", Formats.clientId(loss.currentHolder()));
         }
         return new CommandException(
                 ExitCode.REFUSED,
-                "LEASE_LOST: the lease ended " + when + ": resource=" + name() + " token=" + Formats.token(loss.token())
-                        + " end=" + loss.end() + "; " + now,
+                "LEASE_LOST: the lease ended " + when + ": resource=" + name() + " token="
+                        + Formats.token(loss.ourToken()) + " end=" + loss.end() + "; " + now,
                 details);
     }
 
-    private CommandException unconfirmed() {
+    /** Returns the error for a lease that has ended, or is no longer confirmed. */
+    private CommandException failure(final CommandTenure lease, final String when, final String consequence) {
+        final LeaseLostException loss = lossOf(lease);
+        if (loss != null) {
+            return lost(loss, when);
+        }
         return new CommandException(
                 ExitCode.NOT_REACHABLE,
-                "CMD was stopped, because the lease could not be renewed in time: resource=" + name() + " ttl=" + ttl()
+                consequence + ", because the lease could not be renewed in time: resource=" + name() + " ttl=" + ttl()
                         + "; check that the sequencer is reachable, and still accepts the login",
-                Json.object().put("verdict", "UNCONFIRMED").put("resource", name()));
+                details("UNCONFIRMED"));
+    }
+
+    /** Returns the sequencer's report that the lease has ended, or null if there is none. */
+    private static LeaseLostException lossOf(final CommandTenure lease) {
+        final LockLostException loss = lease.loss();
+        return loss != null && loss.getCause() instanceof LeaseLostException ended ? ended : null;
+    }
+
+    private ObjectNode details(final String verdict) {
+        return Json.object().put("verdict", verdict).put("resource", name());
     }
 }

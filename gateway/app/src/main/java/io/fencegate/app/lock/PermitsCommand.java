@@ -7,8 +7,8 @@ import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.ClientCommand;
 import io.fencegate.app.request.Durations;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.semaphore.Deadline;
-import io.fencegate.client.semaphore.PermitCount;
 import io.fencegate.client.semaphore.SemaphoreNames;
 import io.fencegate.client.semaphore.StoredPermits;
 import java.lang.annotation.Target;
@@ -67,15 +67,22 @@ public final class PermitsCommand extends ClientCommand {
     protected int execute(final FencegateClient client) {
         final SemaphoreNames names = SemaphoreArgument.check(name, permits == null ? 1 : permits, hasGateway());
         final SignalForwarder signals = SignalForwarder.install();
-        final PermitCount<ClientLocks.Held> count = new PermitCount<>(
-                new ClientLocks(client, signals, Duration.ofNanos(timeoutNs()), terminal()), names, TTL);
+        final LockProgress shown = new LockProgress(terminal(), progress(), names.settings());
         try {
-            if (permits != null && !count.change(Deadline.after(waitTime))) {
-                throw incomplete(names, count.read());
+            if (permits != null) {
+                signals.interrupting(() -> LeasingCommand.awaitSequencer(client, Deadline.after(waitTime)));
             }
-            print(count.read()
-                    .orElseThrow(
-                            () -> new CommandException(ExitCode.REFUSED, "there is no such semaphore: name=" + name)));
+            try (FencegateConnection gate =
+                    FencegateConnection.ofCommand(client, Duration.ofNanos(timeoutNs()), shown)) {
+                if (permits != null
+                        && !signals.interrupting(
+                                () -> gate.semaphore(name, permits, TTL).changePermits(waitTime))) {
+                    throw incomplete(names, read(gate, names));
+                }
+                print(read(gate, names)
+                        .orElseThrow(() ->
+                                new CommandException(ExitCode.REFUSED, "there is no such semaphore: name=" + name)));
+            }
             return ExitCode.DONE.code();
         } catch (final InterruptedException signalled) {
             terminal().printNotice("interrupted by a signal; run this command again to complete the change");
@@ -83,6 +90,10 @@ public final class PermitsCommand extends ClientCommand {
         } catch (final IllegalStateException notASemaphore) {
             throw new CommandException(ExitCode.REFUSED, notASemaphore.getMessage());
         }
+    }
+
+    private static Optional<StoredPermits> read(final FencegateConnection gate, final SemaphoreNames names) {
+        return gate.read(names.settings()).map(record -> StoredPermits.parse(names.settings(), record.payload()));
     }
 
     private CommandException incomplete(final SemaphoreNames names, final Optional<StoredPermits> stored) {

@@ -1,6 +1,7 @@
 package io.fencegate.app.lock;
 
 import io.fencegate.app.lifecycle.Signals;
+import io.fencegate.client.error.NotReachableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,16 @@ final class SignalForwarder {
 
     private final Object lock = new Object();
     private String first;
+
+    /** The thread that a signal interrupts, or null. */
+    private Thread waiter;
+
     private volatile SupervisedProcess target;
+
+    /** A wait that an interrupt ends. */
+    interface Wait<T> {
+        T run() throws InterruptedException;
+    }
 
     /** Creates a forwarder without installing signal handlers. */
     SignalForwarder() {}
@@ -42,6 +52,30 @@ final class SignalForwarder {
     int exitCode() {
         synchronized (lock) {
             return SIGNAL_BASE + NUMBERS.get(first);
+        }
+    }
+
+    /** Runs a wait that the first signal interrupts. The interrupt does not outlast the call. */
+    <T> T interrupting(final Wait<T> wait) throws InterruptedException {
+        synchronized (lock) {
+            if (first != null) {
+                throw new InterruptedException();
+            }
+            waiter = Thread.currentThread();
+        }
+        try {
+            return wait.run();
+        } catch (final NotReachableException unanswered) {
+            // That is how a read or a query reports an interrupt.
+            if (hasSignal()) {
+                throw new InterruptedException();
+            }
+            throw unanswered;
+        } finally {
+            synchronized (lock) {
+                waiter = null;
+                Thread.interrupted();
+            }
         }
     }
 
@@ -68,6 +102,9 @@ final class SignalForwarder {
         synchronized (lock) {
             isRepeated = target == null && first != null;
             first = first == null ? name : first;
+            if (waiter != null) {
+                waiter.interrupt();
+            }
             if (target != null && (!name.equals("INT") || !wasRunning || !isInForegroundGroup())) {
                 target.forward(name);
             }

@@ -1,6 +1,6 @@
 package io.fencegate.client.connection;
 
-import io.fencegate.client.connection.engine.acquire.TenureFactory;
+import io.fencegate.client.connection.engine.acquire.Tenures;
 import io.fencegate.client.connection.engine.future.Futures;
 import io.fencegate.client.connection.engine.lock.LockTable;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
@@ -30,9 +30,12 @@ final class ClientWarmUp {
     private final ClientLoop owner;
     private volatile boolean hasStarted;
 
-    /** Starts the warm-up once a connection has its client, unless another connection has started it. */
     ClientWarmUp(final ClientLoop owner) {
         this.owner = owner;
+    }
+
+    /** Starts the warm-up once the connection has its client, unless another connection has started it. */
+    void start() {
         if (!IS_STARTED.get()) {
             owner.runWhenStarted(this::tryRun);
         }
@@ -62,7 +65,7 @@ final class ClientWarmUp {
     static int run(final BooleanSupplier shouldStop) throws InterruptedException {
         final ClientLoop loop = new ClientLoop(new StandInSource(), TIMEOUT);
         loop.log().mute();
-        final LockTable locks = new LockTable(loop, new TenureFactory(null));
+        final LockTable locks = new LockTable(loop, Tenures.ofSequencer());
         final Queries queries = new Queries(loop, new SharedReads(loop));
         final byte[] payload = new byte[PAYLOAD_LENGTH];
         loop.start();

@@ -1,9 +1,9 @@
 package io.fencegate.client.connection;
 
 import io.fencegate.client.connection.engine.lock.LockTable;
+import io.fencegate.client.connection.engine.read.Queries;
 import io.fencegate.client.semaphore.Deadline;
 import io.fencegate.client.semaphore.SemaphoreNames;
-import io.fencegate.client.semaphore.SlotSemaphore;
 import io.fencegate.codecs.text.NameText;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,13 +28,14 @@ import java.util.Optional;
 public final class FencedSemaphore {
     private final LockTable table;
     private final SemaphoreNames names;
-    private final SlotSemaphore<HeldLock> slots;
+    private final SlotSemaphore slots;
 
-    FencedSemaphore(
-            final LockTable table, final ConnectionLocks locks, final SemaphoreNames names, final Duration ttl) {
+    FencedSemaphore(final LockTable table, final Queries queries, final SemaphoreNames names, final Duration ttl) {
         this.table = table;
         this.names = names;
-        slots = new SlotSemaphore<>(locks, names, ttl);
+        final SlotSemaphore.Locks locks = (name, lockTtl, wait) ->
+                new FencedMutex(table, queries, name, lockTtl).tryAcquire(wait).orElse(null);
+        slots = new SlotSemaphore(table, queries, locks, names, ttl);
     }
 
     /**
@@ -98,7 +99,7 @@ public final class FencedSemaphore {
             throw new InterruptedException();
         }
         try {
-            return Optional.ofNullable(slots.acquire(deadline)).map(slot -> new Permit(slot.number(), slot.lock()));
+            return Optional.ofNullable(slots.acquire(deadline));
         } catch (final Error error) {
             table.loseAllIfOutOfMemory(error);
             throw error;

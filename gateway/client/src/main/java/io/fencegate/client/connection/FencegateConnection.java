@@ -1,11 +1,14 @@
 package io.fencegate.client.connection;
 
 import io.fencegate.client.ClientConfig;
+import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LastRecord;
-import io.fencegate.client.connection.engine.acquire.TenureFactory;
+import io.fencegate.client.connection.engine.acquire.CommandListener;
+import io.fencegate.client.connection.engine.acquire.Tenures;
 import io.fencegate.client.connection.engine.callback.Callbacks;
 import io.fencegate.client.connection.engine.lock.LockTable;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
+import io.fencegate.client.connection.engine.loop.ClientSource;
 import io.fencegate.client.connection.engine.loop.Reachability;
 import io.fencegate.client.connection.engine.read.Queries;
 import io.fencegate.client.connection.engine.read.SharedReads;
@@ -43,20 +46,20 @@ import java.util.function.Consumer;
  * {@code --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED}.
  */
 public final class FencegateConnection implements AutoCloseable {
+    private static final Duration TIMEOUT_DEFAULT = Duration.ofNanos(ClientConfig.CALL_TIMEOUT_DEFAULT_NS);
     private static final Duration TTL_DEFAULT = Duration.ofSeconds(30);
     private static final Duration TTL_MIN = Duration.ofMillis(ConnectionString.TTL_MIN_MS);
     private static final Duration TTL_MAX = Duration.ofHours(24);
 
     private final Participants participants = new Participants();
-    private final ConnectionString url;
+    private final String description;
     private final ClientLoop loop;
     private final LockTable locks;
     private final Queries queries;
     private final SharedReads reads;
     private final Reachability reachability;
     private final ClientWarmUp warmUp;
-    private final Duration timeout;
-    private final boolean hasSequencer;
+    private final Duration ttlDefault;
 
     static {
         // An outage is their first use, and a class whose initialization meets a full heap stays unusable.
@@ -64,25 +67,54 @@ public final class FencegateConnection implements AutoCloseable {
         ConnectionState.values();
     }
 
-    private FencegateConnection(final ConnectionString url, final LockService service, final boolean waits) {
-        this.hasSequencer = service == null;
-        this.timeout = url.timeout().orElse(Duration.ofNanos(ClientConfig.CALL_TIMEOUT_DEFAULT_NS));
-        this.url = url;
-        this.loop = new ClientLoop(
-                url.proxies().isPresent()
-                        ? new ProxyConnector(url, timeout, hasSequencer)
-                        : new Connector(url, timeout, hasSequencer),
-                timeout);
-        this.locks = new LockTable(loop, new TenureFactory(service));
+    private FencegateConnection(
+            final ClientLoop loop, final LockTable.Source tenures, final String description, final Duration ttl) {
+        this.loop = loop;
+        this.description = description;
+        this.ttlDefault = ttl;
+        this.locks = new LockTable(loop, tenures);
         this.reads = new SharedReads(loop);
         this.queries = new Queries(loop, reads);
-        this.reachability = new Reachability(loop, url.toString().replaceAll("\\p{Cc}", "?"));
-        if (waits) {
-            loop.start();
-        } else {
-            loop.startInBackground();
-        }
+        this.reachability = new Reachability(loop, description.replaceAll("\\p{Cc}", "?"));
         this.warmUp = new ClientWarmUp(loop);
+    }
+
+    /** {@code service} grants the locks, or is null if the sequencer does. */
+    private static FencegateConnection open(
+            final ConnectionString url, final LockService service, final Consumer<ClientLoop> start) {
+        JvmFlags.check();
+        final Duration timeout = Objects.requireNonNull(url, "url").timeout().orElse(TIMEOUT_DEFAULT);
+        final ClientSource source = url.proxies().isPresent()
+                ? new ProxyConnector(url, timeout, service == null)
+                : new Connector(url, timeout, service == null);
+        final FencegateConnection connection = new FencegateConnection(
+                new ClientLoop(source, timeout),
+                service == null ? Tenures.ofSequencer() : Tenures.ofService(service),
+                url.toString(),
+                url.ttl().orElse(TTL_DEFAULT));
+        start.accept(connection.loop);
+        connection.warmUp.start();
+        return connection;
+    }
+
+    /**
+     * Internal: returns a connection for a command. It logs nothing, and its locks can be {@linkplain
+     * HeldLock#delegate() delegated}.
+     *
+     * @param client a client that has reached the sequencer; the connection takes it over, and closes it
+     * @param timeout the client's call timeout
+     * @param listener receives what the command shows
+     * @return the connection
+     * @hidden
+     */
+    public static FencegateConnection ofCommand(
+            final FencegateClient client, final Duration timeout, final CommandListener listener) {
+        final ClientLoop loop = new ClientLoop(new CommandSource(client, timeout), timeout);
+        loop.log().mute();
+        final FencegateConnection connection =
+                new FencegateConnection(loop, Tenures.ofCommand(listener), "command", TTL_DEFAULT);
+        loop.start();
+        return connection;
     }
 
     /**
@@ -117,8 +149,7 @@ public final class FencegateConnection implements AutoCloseable {
      * @throws io.fencegate.client.error.LoginRefusedException if the login is refused
      */
     public static FencegateConnection connect(final ConnectionString url) {
-        JvmFlags.check();
-        return new FencegateConnection(Objects.requireNonNull(url, "url"), null, true);
+        return open(url, null, ClientLoop::start);
     }
 
     /**
@@ -146,8 +177,7 @@ public final class FencegateConnection implements AutoCloseable {
      * @throws io.fencegate.client.error.NotReachableException if the connection string names no sequencer
      */
     public static FencegateConnection connectInBackground(final ConnectionString url) {
-        JvmFlags.check();
-        return new FencegateConnection(Objects.requireNonNull(url, "url"), null, false);
+        return open(url, null, ClientLoop::startInBackground);
     }
 
     /**
@@ -161,8 +191,7 @@ public final class FencegateConnection implements AutoCloseable {
      * @throws IllegalArgumentException if the connection string is invalid
      */
     public static FencegateConnection connect(final String url, final LockService service) {
-        JvmFlags.check();
-        return new FencegateConnection(ConnectionString.parse(url), Objects.requireNonNull(service, "service"), true);
+        return open(ConnectionString.parse(url), Objects.requireNonNull(service, "service"), ClientLoop::start);
     }
 
     /**
@@ -172,7 +201,7 @@ public final class FencegateConnection implements AutoCloseable {
      * @return the lock
      */
     public FencedLock lock(final String name) {
-        return lock(name, url.ttl().orElse(TTL_DEFAULT));
+        return lock(name, ttlDefault);
     }
 
     /**
@@ -196,7 +225,7 @@ public final class FencegateConnection implements AutoCloseable {
      * @return the mutex
      */
     public FencedMutex mutex(final String name) {
-        return mutex(name, url.ttl().orElse(TTL_DEFAULT));
+        return mutex(name, ttlDefault);
     }
 
     /**
@@ -221,7 +250,7 @@ public final class FencegateConnection implements AutoCloseable {
      * @return the semaphore
      */
     public FencedSemaphore semaphore(final String name, final int permits) {
-        return semaphore(name, permits, url.ttl().orElse(TTL_DEFAULT));
+        return semaphore(name, permits, ttlDefault);
     }
 
     /**
@@ -238,8 +267,7 @@ public final class FencegateConnection implements AutoCloseable {
         locks.checkSequencer("A semaphore");
         checkName(name);
         checkTtl(ttl);
-        return new FencedSemaphore(
-                locks, new ConnectionLocks(locks, queries, timeout), new SemaphoreNames(name, permits), ttl);
+        return new FencedSemaphore(locks, queries, new SemaphoreNames(name, permits), ttl);
     }
 
     /**
@@ -249,7 +277,7 @@ public final class FencegateConnection implements AutoCloseable {
      * @return the set
      */
     public FencedLockSet lockAll(final Collection<String> names) {
-        return lockAll(names, url.ttl().orElse(TTL_DEFAULT));
+        return lockAll(names, ttlDefault);
     }
 
     /**
@@ -282,7 +310,7 @@ public final class FencegateConnection implements AutoCloseable {
      * @return the election
      */
     public LeaderElection election(final String name) {
-        return election(name, url.ttl().orElse(TTL_DEFAULT));
+        return election(name, ttlDefault);
     }
 
     /**
@@ -293,7 +321,7 @@ public final class FencegateConnection implements AutoCloseable {
      * @return the election
      */
     public LeaderElection election(final String name, final Duration ttl) {
-        if (!hasSequencer) {
+        if (!loop.hasSequencer()) {
             throw new UnsupportedOperationException("An election needs the sequencer. With a LockService, use lock().");
         }
         return new LeaderElection(lock(name, ttl), loop, queries, participants);
@@ -397,7 +425,7 @@ public final class FencegateConnection implements AutoCloseable {
      * @return the log, as a standby
      */
     public ReplicatedLog log(final String name, final LogState state) {
-        return log(name, state, url.ttl().orElse(TTL_DEFAULT));
+        return log(name, state, ttlDefault);
     }
 
     /**
@@ -540,7 +568,7 @@ public final class FencegateConnection implements AutoCloseable {
 
     @Override
     public String toString() {
-        return "FencegateConnection[" + url + "]";
+        return "FencegateConnection[" + description + "]";
     }
 
     int activeNames() {

@@ -2,6 +2,7 @@ package io.fencegate.client.connection;
 
 import io.fencegate.client.LastRecord;
 import io.fencegate.client.Receipt;
+import io.fencegate.client.connection.engine.acquire.CommandTenure;
 import io.fencegate.client.connection.engine.lock.Holds;
 import io.fencegate.client.connection.engine.lock.LockRequest;
 import io.fencegate.client.connection.engine.lock.LockWriter;
@@ -97,6 +98,20 @@ public final class HeldLock implements AutoCloseable {
      */
     public RetainedLease retain() {
         return new RetainedLease(this);
+    }
+
+    /**
+     * Internal: leaves the writes to another process, on a connection from {@link FencegateConnection#ofCommand}.
+     *
+     * @return the lease, which replaces this handle
+     * @hidden
+     */
+    public CommandTenure delegate() {
+        if (!(tenure instanceof CommandTenure delegated)) {
+            throw new UnsupportedOperationException("Only a command can delegate a lock.");
+        }
+        delegated.delegate();
+        return delegated;
     }
 
     /**

@@ -140,21 +140,11 @@ final class ProxyConnector implements ClientSource {
     }
 
     @Override
-    public boolean hasFailed() {
-        return false;
-    }
-
-    @Override
     public void reset() {
         CloseHelper.quietClose(pending);
         pending = null;
         previous = current == null ? previous : current;
         current = null;
-    }
-
-    @Override
-    public boolean hasSequencer() {
-        return true;
     }
 
     @Override

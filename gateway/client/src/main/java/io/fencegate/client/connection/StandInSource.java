@@ -4,7 +4,6 @@ import io.aeron.CommonContext;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.engine.loop.ClientSource;
-import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.gateway.GatewayLink;
 
 /** Supplies the warm-up with a client that has no media driver, and whose servers are stand-ins in memory. */
@@ -27,16 +26,6 @@ final class StandInSource implements ClientSource {
     }
 
     @Override
-    public void connectLater() {
-        reset();
-    }
-
-    @Override
-    public NotReachableException connectFailure() {
-        return null;
-    }
-
-    @Override
     public long clientId() {
         return 1;
     }
@@ -47,27 +36,12 @@ final class StandInSource implements ClientSource {
     }
 
     @Override
-    public boolean hasFailed() {
-        return false;
-    }
-
-    @Override
     public void reset() {
         isReset = true;
     }
 
     @Override
-    public boolean hasSequencer() {
-        return true;
-    }
-
-    @Override
     public boolean hasGateway() {
         return true;
-    }
-
-    @Override
-    public void close() {
-        // The stand-ins close with their client.
     }
 }

@@ -24,10 +24,9 @@ public record Deadline(long startNs, long waitNs) {
         return Duration.ofNanos(Math.max(0, waitNs - (System.nanoTime() - startNs)));
     }
 
-    /** Returns the time that is left, but no more than a limit. */
-    Duration remainingUpTo(final Duration limit) {
-        final Duration remaining = remaining();
-        return remaining.compareTo(limit) < 0 ? remaining : limit;
+    /** Returns the nanoseconds that are left, but no more than a limit. */
+    public long remainingNsUpTo(final Duration limit) {
+        return Math.min(remaining().toNanos(), limit.toNanos());
     }
 
     public boolean hasPassed() {

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public record FreeSlots(List<Integer> slots, int queued) {
     /** Returns whether a newcomer can take a slot, and still leave one for each client in the queue. */
-    boolean hasSpare() {
+    public boolean hasSpare() {
         return slots.size() > queued;
     }
 }

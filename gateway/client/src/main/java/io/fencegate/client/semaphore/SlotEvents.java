@@ -43,7 +43,7 @@ public final class SlotEvents implements WatchListener {
     }
 
     /** Returns whether the end of any slot's lease will be reported. */
-    synchronized boolean isWatching() {
+    public synchronized boolean isWatching() {
         return isWatching;
     }
 

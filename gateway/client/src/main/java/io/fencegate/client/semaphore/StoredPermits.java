@@ -15,7 +15,7 @@ public record StoredPermits(int permits, int slots) {
     private static final Pattern FORMAT = Pattern.compile("permits=([1-9][0-9]{0,3}) slots=([1-9][0-9]{0,3})");
 
     /** Throws {@link IllegalStateException} if the record is anything else. */
-    static StoredPermits parse(final String resource, final byte[] payload) {
+    public static StoredPermits parse(final String resource, final byte[] payload) {
         final Matcher match = FORMAT.matcher(new String(payload, StandardCharsets.US_ASCII));
         if (!match.matches()) {
             throw new IllegalStateException(
@@ -25,7 +25,7 @@ public record StoredPermits(int permits, int slots) {
         return new StoredPermits(Integer.parseInt(match.group(1)), Integer.parseInt(match.group(2)));
     }
 
-    byte[] toBytes() {
+    public byte[] toBytes() {
         return ("permits=" + permits + " slots=" + slots).getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -1,2 +1,2 @@
-/** Internal: the semaphore, as a recipe on ordinary locks. */
+/** Internal: the names, records and queries of a semaphore, which the connection and the proxy share. */
 package io.fencegate.client.semaphore;

@@ -6,17 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.connection.engine.lock.LockTable;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.connection.engine.read.HolderWatch;
 import io.fencegate.client.connection.engine.read.Queries;
-import io.fencegate.client.semaphore.Locks;
 import io.fencegate.client.semaphore.SemaphoreNames;
-import io.fencegate.client.semaphore.SlotSemaphore;
 import io.fencegate.testkit.FencegateExtension;
 import io.fencegate.testsupport.Await;
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
@@ -134,19 +131,14 @@ class FailedAllocationTest {
     private FencedSemaphore failingAfterItsFirstGrant(final FencegateConnection gate, final String name)
             throws ReflectiveOperationException {
         final FencedSemaphore semaphore = gate.semaphore(name, 1, TTL);
-        final Object slots = field(semaphore, "slots").get(semaphore);
-        final Object locks = field(slots, "locks").get(slots);
-        final InvocationHandler handler = (proxy, method, arguments) -> {
-            if (hasFailed.get()) {
-                throw wrappedOutOfMemory();
-            }
-            final Object result = method.invoke(locks, arguments);
-            hasFailed.set(result instanceof HeldLock);
-            return result;
+        final SlotSemaphore.Locks failing = (lock, ttl, wait) -> {
+            gate.mutex(lock, ttl).acquire();
+            throw wrappedOutOfMemory();
         };
-        final Locks<?> failing =
-                (Locks<?>) Proxy.newProxyInstance(Locks.class.getClassLoader(), new Class<?>[] {Locks.class}, handler);
-        field(semaphore, "slots").set(semaphore, new SlotSemaphore<>(failing, new SemaphoreNames(name, 1), TTL));
+        final LockTable table = (LockTable) field(gate, "locks").get(gate);
+        final Queries queries = (Queries) field(gate, "queries").get(gate);
+        field(semaphore, "slots")
+                .set(semaphore, new SlotSemaphore(table, queries, failing, new SemaphoreNames(name, 1), TTL));
         return semaphore;
     }
 

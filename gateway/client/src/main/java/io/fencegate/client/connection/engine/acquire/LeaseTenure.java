@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
  * <p>An open that another grant can fix goes back to the acquire. A waiter that leaves skips to the release, or to the
  * end if it has no grant.
  */
-sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits UnrenewedTenure {
+sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits UnrenewedTenure, CommandTenure {
     private enum Step {
         /** The {@link LeaseAcquire} is getting a grant. */
         ACQUIRING,
@@ -135,10 +135,18 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
             return moveTo(Step.HELD);
         }
         if ((!isOpen() || waiter.isTry) && isOpenOverdue(nowNs)) {
-            waiter.completeExceptionally(loop.timedOut(awaitedServer(), slot.name()));
+            waiter.completeExceptionally(openTimeout());
             return moveTo(Step.RELEASING);
         }
         return false;
+    }
+
+    FencegateException openTimeout() {
+        return loop.timedOut(awaitedServer(), slot.name());
+    }
+
+    final boolean hasTriedHeal() {
+        return acquire.hasTriedHeal();
     }
 
     private Step onOpenRefused(final FencegateException refusal, final long nowNs) {

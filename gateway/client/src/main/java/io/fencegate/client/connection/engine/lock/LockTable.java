@@ -69,9 +69,6 @@ public final class LockTable implements Task, LoopLocks {
     public interface Source {
         /** Returns a tenure that acquires the slot's lock for a waiter. Called with the loop's mutex. */
         Tenure newTenure(ClientLoop loop, LockSlot slot, Waiter waiter);
-
-        /** Whether the locks are leases from the sequencer. */
-        boolean isSequencer();
     }
 
     public LockTable(final ClientLoop loop, final Source source) {
@@ -127,14 +124,14 @@ public final class LockTable implements Task, LoopLocks {
         if (leftNs <= 0) {
             updateIfWaiting(waiter, LockSlot::giveUp);
         }
-        return Math.min(leftNs, ClientLoop.GRACE_NS);
+        return Math.min(leftNs, loop.graceNs());
     }
 
     /** A scheduled job has one attempt per tick, so that attempt gets the connection's whole timeout. */
     private long graceNs(final Waiter waiter) {
         return waiter.isTry && waiter.request.isScheduled()
-                ? Math.max(ClientLoop.GRACE_NS, loop.configuredTimeoutNs())
-                : ClientLoop.GRACE_NS;
+                ? Math.max(loop.graceNs(), loop.configuredTimeoutNs())
+                : loop.graceNs();
     }
 
     /** Withdraws without allocating, or releases what was granted meanwhile. */
@@ -322,7 +319,7 @@ public final class LockTable implements Task, LoopLocks {
 
     /** Throws unless the locks are leases from the sequencer. */
     public void checkSequencer(final String feature) {
-        if (!source.isSequencer()) {
+        if (!loop.hasSequencer()) {
             throw new UnsupportedOperationException(
                     feature + " needs the sequencer, and this connection uses a LockService.");
         }
@@ -531,7 +528,7 @@ public final class LockTable implements Task, LoopLocks {
 
     /** Whether a lock can be unavailable although nobody holds it, as far as the connection knows. */
     boolean mayWithholdGrants() {
-        return source.isSequencer()
+        return loop.hasSequencer()
                 && (loop.isDamaged()
                         || loop.isReconnecting()
                         || loop.sequencer().mayWithholdGrants());

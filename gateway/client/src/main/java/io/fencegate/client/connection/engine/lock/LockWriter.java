@@ -499,11 +499,11 @@ public final class LockWriter implements Polled {
         }
     }
 
-    void close() {
+    void close(final boolean keepsFence) {
         timeOutPending();
         final boolean isOutermost = gateway.thread().enter();
         try {
-            gateway.close(session, false);
+            gateway.close(session, keepsFence);
         } finally {
             gateway.thread().exit(isOutermost);
         }

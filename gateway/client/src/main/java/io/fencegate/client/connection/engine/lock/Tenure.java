@@ -387,8 +387,13 @@ public abstract class Tenure {
     private void awaitReleaseIf(final boolean mayHaveEnded, final long spentNs) {
         if (!mayHaveEnded || holds.needsLease()) {
             loop.wake();
-            return;
+        } else {
+            awaitRelease(spentNs);
         }
+    }
+
+    /** Waits for the sequencer to confirm the release. Called without the mutex. */
+    protected final void awaitRelease(final long spentNs) {
         loop.callers().cycleUntil(released, Long.MAX_VALUE);
         if (!Futures.await(released, Math.max(0, loop.timeoutNs() - spentNs))) {
             loop.log()
@@ -467,6 +472,14 @@ public abstract class Tenure {
         writes = null;
     }
 
+    /** Closes the writer, but does not let the gateway reclaim its fence. */
+    protected final void abandonWrites() {
+        if (writes != null) {
+            writes.close(true);
+            writes = null;
+        }
+    }
+
     private void onLossSeen() {
         if (!isLossSeen) {
             isLossSeen = true;
@@ -531,7 +544,7 @@ public abstract class Tenure {
     }
 
     /** Gives the lock to the waiter, if the fence is raised and the lock is confirmed. */
-    protected final boolean tryDeliver() {
+    protected boolean tryDeliver() {
         if (!isOpen() || !isConfirmed()) {
             return false;
         }
@@ -626,7 +639,7 @@ public abstract class Tenure {
             notifyEnded();
             stopRenewing();
             if (writes != null) {
-                writes.close();
+                writes.close(false);
                 warnOfUnseenFailure();
             }
             isDisposed = true;

@@ -51,9 +51,6 @@ public final class ClientLoop {
     /** How often a call that waits for a client checks whether the login was refused. */
     public static final long LOGIN_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** How long a timed acquire waits for a silent server, past its deadline, to learn whether the lock is free. */
-    public static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
-
     /** The writes that one lock may have pending. */
     public static final int WINDOW_WRITES_MAX = 256;
 
@@ -152,9 +149,14 @@ public final class ClientLoop {
         }
     }
 
+    /** See {@link ClientSource#graceNs()}. */
+    public long graceNs() {
+        return source.graceNs();
+    }
+
     /** Returns what is left of the grace period if the servers have been silent since the given time. */
     public long graceLeftNs(final long sinceNs) {
-        return GRACE_NS + exchangeDelayNs() - (System.nanoTime() - silentSinceNs(sinceNs));
+        return graceNs() + exchangeDelayNs() - (System.nanoTime() - silentSinceNs(sinceNs));
     }
 
     /**
@@ -265,6 +267,10 @@ public final class ClientLoop {
             failure = cause;
         }
         isClosed = true;
+    }
+
+    public boolean hasSequencer() {
+        return source.hasSequencer();
     }
 
     public boolean hasGateway() {

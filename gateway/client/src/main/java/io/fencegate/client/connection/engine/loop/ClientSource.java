@@ -5,22 +5,43 @@ import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.link.ResponseWait;
 import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.relay.SocketWait;
+import java.util.concurrent.TimeUnit;
 
-/** Supplies a connection's polling client and owns its media driver, if it has one. */
+/**
+ * Supplies a connection's polling client and owns its media driver, if it has one. The defaults are those of a source
+ * that has only one client.
+ */
 public interface ClientSource extends AutoCloseable {
     /** Returns a client that has reached the sequencer. */
     FencegateClient connect();
 
-    /** Prepares to connect through {@link #reconnectIfMoved()} instead. It throws if that could never succeed. */
-    void connectLater();
-
-    /** Returns why the last {@link #reconnectIfMoved()} found no server, or null. Thread-safe. */
-    FencegateException connectFailure();
-
     long clientId();
 
+    boolean hasGateway();
+
+    default boolean hasSequencer() {
+        return true;
+    }
+
+    /** Returns how long a timed acquire waits for a silent server, past its deadline, to learn whether the lock is free. */
+    default long graceNs() {
+        return TimeUnit.SECONDS.toNanos(1);
+    }
+
+    /** Prepares to connect through {@link #reconnectIfMoved()} instead. It throws if that could never succeed. */
+    default void connectLater() {
+        throw new UnsupportedOperationException("This source cannot connect in the background.");
+    }
+
+    /** Returns why the last {@link #reconnectIfMoved()} found no server, or null. Thread-safe. */
+    default FencegateException connectFailure() {
+        return null;
+    }
+
     /** Returns a client with the same clientId if the servers have moved or after {@link #reset()}, or else null. */
-    FencegateClient reconnectIfMoved();
+    default FencegateClient reconnectIfMoved() {
+        return null;
+    }
 
     /** Returns why {@link #reconnectIfMoved()} replaces a client that works. */
     default String moveReason() {
@@ -28,7 +49,9 @@ public interface ClientSource extends AutoCloseable {
     }
 
     /** Whether the client must be discarded, as after its media driver has died. It throws if a new one would fail too. */
-    boolean hasFailed();
+    default boolean hasFailed() {
+        return false;
+    }
 
     /** Returns why {@link #hasFailed()}. */
     default String failureReason() {
@@ -36,7 +59,7 @@ public interface ClientSource extends AutoCloseable {
     }
 
     /** The client was discarded: stops the source's own media driver, and starts again from nothing. */
-    void reset();
+    default void reset() {}
 
     /** Returns what the connection's thread sleeps on if the clients use a proxy, or else null. */
     default SocketWait sleeper() {
@@ -53,10 +76,6 @@ public interface ClientSource extends AutoCloseable {
         return null;
     }
 
-    boolean hasSequencer();
-
-    boolean hasGateway();
-
     @Override
-    void close();
+    default void close() {}
 }

@@ -23,6 +23,7 @@ import io.fencegate.client.takeover.TrimGuard;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Verdict;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +89,11 @@ public final class Queries {
 
     public TrimGuard newTrimGuard(final String name) {
         return new TrimGuard(name, (request, isFollowing) -> feeds.start(request));
+    }
+
+    /** Returns how long the connection waits for a response. */
+    public Duration timeout() {
+        return Duration.ofNanos(loop.configuredTimeoutNs());
     }
 
     public LeaseState describe(final String name) {

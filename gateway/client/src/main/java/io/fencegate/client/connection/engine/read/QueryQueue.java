@@ -70,7 +70,7 @@ final class QueryQueue<T> implements Task {
 
     private void awaitGrace(final Query query) {
         final long startNs = System.nanoTime();
-        long leftNs = ClientLoop.GRACE_NS;
+        long leftNs = loop.graceNs();
         while (!Futures.await(query.result, leftNs)) {
             leftNs = loop.locked(() -> query.checkGrace(startNs));
         }
@@ -132,7 +132,7 @@ final class QueryQueue<T> implements Task {
             final long latestNs = request == null ? anyProgressNs : request.progressNs(progressNs);
             final long leftNs = loop.graceLeftNs(startNs + Math.max(0, latestNs - startNs));
             if (leftNs > 0 || request != null && request.isLoggingIn()) {
-                return leftNs > 0 ? leftNs : ClientLoop.GRACE_NS;
+                return leftNs > 0 ? leftNs : loop.graceNs();
             }
             result.completeExceptionally(new NotReachableException(
                     "The wait has ended, and the " + server + " did not respond: unreachable=" + server + " resource="

@@ -1,23 +1,29 @@
-package io.fencegate.client.semaphore;
+package io.fencegate.client.connection;
 
+import io.fencegate.client.connection.engine.lock.LockTable;
+import io.fencegate.client.connection.engine.read.Queries;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.PermitsMismatchException;
+import io.fencegate.client.semaphore.Deadline;
+import io.fencegate.client.semaphore.FreeSlots;
+import io.fencegate.client.semaphore.FreeSlotsQuery;
+import io.fencegate.client.semaphore.SemaphoreNames;
+import io.fencegate.client.semaphore.SlotEvents;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
  * Acquires one of a semaphore's slots, which are ordinary locks. Waiters line up at one more lock, the queue. Its holder
  * watches the slots, and takes the first that is free. The queue only makes it fair, so losing that lock is harmless.
  *
- * <p>Thread-safe if its locks are.
- *
- * @param <L> a held lock
+ * <p>Thread-safe.
  */
-public final class SlotSemaphore<L> {
+final class SlotSemaphore {
     /** Limits for how long a dead first waiter delays the others. */
     private static final Duration AUXILIARY_TTL_MAX = Duration.ofSeconds(10);
 
@@ -27,35 +33,41 @@ public final class SlotSemaphore<L> {
     private static final Duration WATCH_CHECK = Duration.ofSeconds(1);
     private static final int FIRST_ATTEMPTS = 4;
 
-    private final Locks<L> locks;
+    private final LockTable table;
+    private final Locks locks;
+    private final Queries queries;
     private final SemaphoreNames names;
     private final Duration ttl;
-    private final PermitCount<L> count;
+    private final PermitCount count;
     private volatile boolean isChecked;
 
-    /**
-     * A permit.
-     *
-     * @param <L> a held lock
-     * @param number from 0
-     * @param lock the slot's lock
-     */
-    public record Slot<L>(int number, L lock) {}
+    /** Acquires the ordinary locks of which a semaphore consists. */
+    interface Locks {
+        /** Returns the lock once its fence is raised, or null if it was taken for the whole wait. */
+        HeldLock tryAcquire(String name, Duration ttl, Duration wait) throws InterruptedException;
+    }
 
     /** {@code ttl} is that of a slot's lease. */
-    public SlotSemaphore(final Locks<L> locks, final SemaphoreNames names, final Duration ttl) {
+    SlotSemaphore(
+            final LockTable table,
+            final Queries queries,
+            final Locks locks,
+            final SemaphoreNames names,
+            final Duration ttl) {
+        this.table = table;
+        this.queries = queries;
         this.locks = locks;
         this.names = names;
         this.ttl = ttl;
-        count = new PermitCount<>(locks, names, ttl);
+        count = new PermitCount(locks, queries, names, ttl);
     }
 
-    public PermitCount<L> count() {
+    PermitCount count() {
         return count;
     }
 
     /** Returns a slot, or null if there was none in time. It waits through an outage, unless that lasts to the end. */
-    public Slot<L> acquire(final Deadline deadline) throws InterruptedException {
+    Permit acquire(final Deadline deadline) throws InterruptedException {
         while (true) {
             try {
                 return attempt(deadline);
@@ -69,11 +81,11 @@ public final class SlotSemaphore<L> {
         return ttl.compareTo(AUXILIARY_TTL_MAX) < 0 ? ttl : AUXILIARY_TTL_MAX;
     }
 
-    private Slot<L> attempt(final Deadline deadline) throws InterruptedException {
+    private Permit attempt(final Deadline deadline) throws InterruptedException {
         if (!isChecked) {
             check(deadline);
         }
-        final Slot<L> spare = take(list(deadline), FreeSlots::hasSpare, deadline);
+        final Permit spare = take(list(deadline), FreeSlots::hasSpare, deadline);
         if (spare != null) {
             return checked(spare, deadline);
         }
@@ -82,17 +94,18 @@ public final class SlotSemaphore<L> {
             check(deadline);
             return null;
         }
-        final L queue = locks.tryAcquire(names.queue(), auxiliaryTtl(ttl), deadline.remaining());
+        final HeldLock queue = locks.tryAcquire(names.queue(), auxiliaryTtl(ttl), deadline.remaining());
         if (queue == null) {
             return null;
         }
-        Runnable queueRelease = () -> locks.release(queue);
+        Runnable queueRelease = queue::release;
         try {
-            final Slot<L> first = awaitFirstFree(deadline);
-            queueRelease = locks.startRelease(queue);
+            final Permit first = awaitFirstFree(deadline);
+            queueRelease = queries.start(queue::release);
             return first == null ? null : checked(first, deadline);
         } catch (final NotReachableException outage) {
-            queueRelease = () -> locks.abandon(queue);
+            // Nobody waits for a release in an outage.
+            queueRelease = () -> queries.start(queue::release);
             throw outage;
         } finally {
             queueRelease.run();
@@ -100,15 +113,15 @@ public final class SlotSemaphore<L> {
     }
 
     /** Runs while the caller holds the queue. */
-    private Slot<L> awaitFirstFree(final Deadline deadline) throws InterruptedException {
+    private Permit awaitFirstFree(final Deadline deadline) throws InterruptedException {
         final Semaphore signal = new Semaphore(0);
         final SlotEvents events = new SlotEvents(names, signal::release);
-        final Runnable endOfWatch = locks.watch(names.prefix(), events);
+        final Runnable endOfWatch = queries.watch(names.prefix(), events);
         try {
             boolean isRetryDue = false;
             do {
-                final boolean isSignalled =
-                        locks.await(signal, deadline.remainingUpTo(isRetryDue ? RETRY : WATCH_CHECK));
+                final boolean isSignalled = signal.tryAcquire(
+                        deadline.remainingNsUpTo(isRetryDue ? RETRY : WATCH_CHECK), TimeUnit.NANOSECONDS);
                 signal.drainPermits();
                 final SlotEvents.Signals signals = events.take();
                 // A silent watch may be an outage, so only a list shows that the slots have stayed taken.
@@ -120,11 +133,12 @@ public final class SlotSemaphore<L> {
                     if (free.slots().isEmpty() && (isListDue || signals.hasChanged())) {
                         check(deadline);
                     }
-                    final Slot<L> slot = take(free, any -> true, deadline);
+                    final Permit slot = take(free, any -> true, deadline);
                     if (slot != null) {
                         return slot;
                     }
-                    free.slots().forEach(number -> locks.confirm(names.slot(number)));
+                    // A slot without a lease may be one that this connection has lost, and still takes for its own.
+                    free.slots().forEach(number -> table.confirm(names.slot(number), queries::isLive));
                     isRetryDue = !free.slots().isEmpty();
                 } catch (final NotReachableException outage) {
                     pauseOrThrow(outage, deadline);
@@ -138,14 +152,14 @@ public final class SlotSemaphore<L> {
     }
 
     /** Tries listed slots. Others may be trying the same ones, so it goes on for as long as the list changes. */
-    private Slot<L> take(final FreeSlots listed, final Predicate<FreeSlots> mayTake, final Deadline deadline)
+    private Permit take(final FreeSlots listed, final Predicate<FreeSlots> mayTake, final Deadline deadline)
             throws InterruptedException {
         FreeSlots free = listed;
         int attempts = FIRST_ATTEMPTS;
         while (!free.slots().isEmpty() && mayTake.test(free)) {
             final List<Integer> order = new ArrayList<>(free.slots());
             Collections.shuffle(order.subList(1, order.size()));
-            final Slot<L> slot = tryEach(order.subList(0, Math.min(attempts, order.size())), deadline);
+            final Permit slot = tryEach(order.subList(0, Math.min(attempts, order.size())), deadline);
             if (slot != null) {
                 return slot;
             }
@@ -160,14 +174,14 @@ public final class SlotSemaphore<L> {
     }
 
     /** Slots may be in different partitions, so an outage counts only if no other slot is granted. */
-    private Slot<L> tryEach(final List<Integer> numbers, final Deadline deadline) throws InterruptedException {
+    private Permit tryEach(final List<Integer> numbers, final Deadline deadline) throws InterruptedException {
         NotReachableException outage = null;
         int outages = 0;
         for (int i = 0; i < numbers.size() && outages < FIRST_ATTEMPTS; i++) {
             try {
-                final L lock = locks.tryAcquire(names.slot(numbers.get(i)), ttl, Duration.ZERO);
+                final HeldLock lock = locks.tryAcquire(names.slot(numbers.get(i)), ttl, Duration.ZERO);
                 if (lock != null) {
-                    return new Slot<>(numbers.get(i), lock);
+                    return new Permit(numbers.get(i), lock);
                 }
             } catch (final NotReachableException unreachable) {
                 if (deadline.waitNs() > 0 && deadline.hasPassed()) {
@@ -184,15 +198,15 @@ public final class SlotSemaphore<L> {
     }
 
     /** Returns the slot if the number of permits is still the caller's, and otherwise releases it. */
-    private Slot<L> checked(final Slot<L> slot, final Deadline deadline) throws InterruptedException {
+    private Permit checked(final Permit slot, final Deadline deadline) throws InterruptedException {
         try {
             check(deadline);
             return slot;
         } catch (final NotReachableException outage) {
-            locks.abandon(slot.lock());
+            queries.start(slot.lock()::release);
             throw outage;
         } catch (final InterruptedException | RuntimeException | Error failure) {
-            locks.release(slot.lock());
+            slot.lock().release();
             throw failure;
         }
     }
@@ -208,11 +222,14 @@ public final class SlotSemaphore<L> {
     }
 
     private FreeSlots list(final Deadline deadline) {
-        return locks.call(new FreeSlotsQuery(names), deadline);
+        return queries.call(new FreeSlotsQuery(names), deadline);
     }
 
     private void pauseOrThrow(final NotReachableException outage, final Deadline deadline) throws InterruptedException {
-        locks.await(new Semaphore(0), deadline.remainingUpTo(RETRY));
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        TimeUnit.NANOSECONDS.sleep(deadline.remainingNsUpTo(RETRY));
         if (deadline.hasPassed()) {
             throw outage;
         }

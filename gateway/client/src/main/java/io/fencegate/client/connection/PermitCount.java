@@ -1,47 +1,54 @@
-package io.fencegate.client.semaphore;
+package io.fencegate.client.connection;
 
+import io.fencegate.client.connection.engine.read.Queries;
 import io.fencegate.client.error.InDoubtException;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.PermitsMismatchException;
+import io.fencegate.client.semaphore.Deadline;
+import io.fencegate.client.semaphore.SemaphoreNames;
+import io.fencegate.client.semaphore.StoredPermits;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Stores, checks and changes a semaphore's number of permits. Thread-safe if its locks are.
+ * Stores, checks and changes a semaphore's number of permits. Thread-safe.
  *
  * <p>A reduction first stores the new number, and then takes each surplus slot once. A caller checks the number after it has
  * its slot. So it either sees the new number, or the reduction waits for it.
- *
- * @param <L> a held lock
  */
-public final class PermitCount<L> {
+final class PermitCount {
     /** First callers read again this often, so that they need not take turns at the lock. */
     private static final Duration FIRST_WAIT = Duration.ofMillis(100);
 
-    private final Locks<L> locks;
+    private final SlotSemaphore.Locks locks;
+    private final Queries queries;
     private final SemaphoreNames names;
     private final Duration ttl;
 
     /** {@code ttl} is that of the locks that it takes. */
-    public PermitCount(final Locks<L> locks, final SemaphoreNames names, final Duration ttl) {
+    PermitCount(
+            final SlotSemaphore.Locks locks, final Queries queries, final SemaphoreNames names, final Duration ttl) {
         this.locks = locks;
+        this.queries = queries;
+
         this.names = names;
         this.ttl = ttl;
     }
 
     /** Returns what is stored, which is nothing before the semaphore's first use. */
-    public Optional<StoredPermits> read() {
+    private Optional<StoredPermits> read() {
         return read(Deadline.never());
     }
 
     private Optional<StoredPermits> read(final Deadline deadline) {
-        return locks.read(names.settings(), deadline).map(payload -> StoredPermits.parse(names.settings(), payload));
+        return queries.read(names.settings(), deadline)
+                .map(last -> StoredPermits.parse(names.settings(), last.payload()));
     }
 
     /** Stores the caller's number if there is none, and throws {@link PermitsMismatchException} if there is another. */
     void check(final Deadline deadline) throws InterruptedException {
-        final Deadline creation = Deadline.after(locks.timeout());
+        final Deadline creation = Deadline.after(queries.timeout());
         Optional<StoredPermits> stored = read(deadline);
         while (stored.isEmpty()) {
             if (creation.hasPassed()) {
@@ -59,44 +66,50 @@ public final class PermitCount<L> {
     }
 
     private void tryCreate() throws InterruptedException {
-        final L lock = locks.tryAcquire(names.settings(), SlotSemaphore.auxiliaryTtl(ttl), FIRST_WAIT);
+        final HeldLock lock = locks.tryAcquire(names.settings(), SlotSemaphore.auxiliaryTtl(ttl), FIRST_WAIT);
         if (lock == null) {
             return;
         }
         try {
             if (read().isEmpty()) {
-                locks.store(lock, new StoredPermits(names.permits(), names.permits()).toBytes());
+                store(lock, new StoredPermits(names.permits(), names.permits()));
             }
         } catch (final LockLostException | InDoubtException overtaken) {
             // The next read shows what is stored.
         } finally {
-            locks.release(lock);
+            lock.release();
         }
     }
 
     /** Makes the caller's number the stored one. Returns false if the time ran out; a repeat then continues. */
-    public boolean change(final Deadline deadline) throws InterruptedException {
-        final L lock = locks.tryAcquire(names.settings(), ttl, deadline.remaining());
+    boolean change(final Deadline deadline) throws InterruptedException {
+        final HeldLock lock = locks.tryAcquire(names.settings(), ttl, deadline.remaining());
         if (lock == null) {
             return false;
         }
         try {
             final int permits = names.permits();
             final int slots = Math.max(permits, read().map(StoredPermits::slots).orElse(0));
-            locks.store(lock, new StoredPermits(permits, slots).toBytes());
+            store(lock, new StoredPermits(permits, slots));
             for (int slot = permits; slot < slots; slot++) {
-                final L surplus = locks.tryAcquire(names.slot(slot), ttl, deadline.remaining());
+                final HeldLock surplus = locks.tryAcquire(names.slot(slot), ttl, deadline.remaining());
                 if (surplus == null) {
                     return false;
                 }
-                locks.release(surplus);
+                surplus.release();
             }
             if (slots > permits) {
-                locks.store(lock, new StoredPermits(permits, permits).toBytes());
+                store(lock, new StoredPermits(permits, permits));
             }
             return true;
         } finally {
-            locks.release(lock);
+            lock.release();
         }
+    }
+
+    /** The trim marks the resource as kept, so that retention does not remove the record. */
+    private static void store(final HeldLock lock, final StoredPermits permits) {
+        lock.trim(0);
+        lock.write(permits.toBytes());
     }
 }
