@@ -11,6 +11,7 @@ import io.fencegate.client.connection.address.HostLookup;
 import io.fencegate.client.connection.address.HostTracker;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.connection.engine.loop.ClientSource;
+import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.gateway.GatewayPlace;
@@ -230,10 +231,8 @@ final class Connector implements ClientSource {
     }
 
     @Override
-    public String failureReason() {
-        return driverError == null
-                ? "the deployment has got a gateway, and the locks so far have raised no fence"
-                : ClientSource.super.failureReason();
+    public LossReason failureReason() {
+        return driverError == null ? LossReason.GATEWAY_ADDED : ClientSource.super.failureReason();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.fencegate.client.connection;
 
 import io.fencegate.client.connection.Participants.Participant;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
+import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.connection.engine.read.HolderWatch;
 import io.fencegate.client.connection.engine.read.Queries;
 import io.fencegate.client.error.LockLostException;
@@ -71,7 +72,8 @@ public final class LeaderElection {
         } catch (final InterruptedException interrupted) {
             held.tenure().checkNotLost();
             if (participants.isClosing()) {
-                throw new LockLostException(lock.name(), held.tenure().grant().token(), ClientLoop.CLOSED, interrupted);
+                throw new LockLostException(
+                        lock.name(), held.tenure().grant().token(), LossReason.CLOSED.clause(), interrupted);
             }
             throw interrupted;
         }

@@ -3,6 +3,7 @@ package io.fencegate.client.connection;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.engine.loop.ClientSource;
+import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.lease.PendingDescribe;
@@ -135,8 +136,8 @@ final class ProxyConnector implements ClientSource {
     }
 
     @Override
-    public String moveReason() {
-        return "the proxies now have other partitions or gateway members";
+    public LossReason moveReason() {
+        return LossReason.PROXIES_CHANGED;
     }
 
     @Override

@@ -181,7 +181,7 @@ public final class CommandTenure extends LeaseTenure {
     }
 
     @Override
-    boolean pollHeld(final long nowNs) {
+    protected boolean pollHeld(final long nowNs) {
         if (pin != null) {
             pin.poll();
         }

@@ -4,6 +4,7 @@ import io.fencegate.client.connection.engine.lock.LockSlot;
 import io.fencegate.client.connection.engine.lock.Tenure;
 import io.fencegate.client.connection.engine.lock.Waiter;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
+import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.external.LockService;
@@ -12,16 +13,6 @@ import io.fencegate.client.link.Server;
 /** A {@link Tenure} whose lock comes from a {@link LockService}, through an {@link ExternalHolder}. */
 final class ExternalTenure extends Tenure {
     private final ExternalHolder holder;
-    private Step step = Step.ACQUIRING;
-
-    /** The steps of a tenure, in their usual order. */
-    private enum Step {
-        ACQUIRING,
-        OPENING,
-        HELD,
-        RELEASING,
-        DONE
-    }
 
     ExternalTenure(final ClientLoop loop, final LockSlot slot, final Waiter waiter, final LockService service) {
         super(loop, slot, waiter);
@@ -30,21 +21,7 @@ final class ExternalTenure extends Tenure {
     }
 
     @Override
-    protected boolean advance(final long nowNs) {
-        final Step before = step;
-        step = switch (step) {
-            case ACQUIRING -> pollAcquire(nowNs);
-            case OPENING -> pollOpen(nowNs);
-            case HELD -> !isHeld() && isOver() ? startRelease() : step;
-            case RELEASING, DONE -> pollRelease();
-        };
-        if (step != before) {
-            wake();
-        }
-        return step != before;
-    }
-
-    private Step pollAcquire(final long nowNs) {
+    protected boolean pollAcquire(final long nowNs) {
         final String name = slot.name();
         if (holder.failure() != null) {
             waiter.completeExceptionally(
@@ -55,78 +32,69 @@ final class ExternalTenure extends Tenure {
             waiter.completeExceptionally(
                     new NotReachableException("The lock service did not respond in time: resource=" + name, null));
         }
-        if (loop.isReconnecting() && slot.isTryOverdue(waiter, nowNs)) {
+        if (!loop.hasClient() && slot.isTryOverdue(waiter, nowNs)) {
             waiter.completeExceptionally(loop.timedOut(Server.GATEWAY, name));
         }
         if (waiter.isDone()) {
-            return startRelease();
+            return moveTo(State.RELEASING);
         }
-        if (holder.lock() == null || loop.isReconnecting()) {
-            return step;
+        if (holder.lock() == null || !loop.hasClient()) {
+            return false;
         }
         open(holder.lock().grant(), nowNs);
-        return Step.OPENING;
+        return moveTo(State.OPENING);
     }
 
     /**
      * If the lock is lost, or reclaims raised the floor above its token, the waiter gets no result and so another
      * tenure.
      */
-    private Step pollOpen(final long nowNs) {
+    @Override
+    protected boolean pollOpen(final long nowNs) {
         if (waiter.isDone() || !isConfirmed()) {
-            return startRelease();
+            return moveTo(State.RELEASING);
         }
         final FencegateException refusal = stopCause();
         if (refusal == null && tryDeliver()) {
-            return Step.HELD;
+            return moveTo(State.HELD);
         }
         if (refusal == null && !isOpenOverdue(nowNs)) {
-            return step;
+            return false;
         }
         if (!waiter.mayRetryAfter(refusal)) {
             waiter.completeExceptionally(refusal == null ? loop.timedOut(Server.GATEWAY, slot.name()) : refusal);
         }
-        return startRelease();
+        return moveTo(State.RELEASING);
     }
 
-    private Step startRelease() {
-        dispose();
-        return Step.RELEASING;
-    }
-
-    private Step pollRelease() {
-        if (!holder.isDone()) {
-            return step;
-        }
-        onReleased();
-        return Step.DONE;
+    /** A lock service reports no loss, so each run asks for it. */
+    @Override
+    protected boolean pollHeld(final long nowNs) {
+        return !isHeld() && super.pollHeld(nowNs);
     }
 
     @Override
-    protected void onClientGone(final String reason) {
+    protected boolean pollRelease(final long nowNs) {
+        dispose();
+        return holder.isDone() && moveTo(State.DONE);
+    }
+
+    @Override
+    protected void onClientGone(final LossReason reason) {
         lose(reason, null);
-        onReleased();
-        step = startRelease();
+        endUnlockWait();
+        dispose();
+        moveTo(State.RELEASING);
     }
 
     @Override
     protected boolean isReleasing() {
-        return step == Step.RELEASING;
-    }
-
-    @Override
-    protected boolean isDone() {
-        return step == Step.DONE;
-    }
-
-    @Override
-    protected boolean isResting() {
-        return step == Step.HELD && !isWriting();
+        return state() == State.RELEASING;
     }
 
     @Override
     protected Server awaitedServer() {
-        return step == Step.OPENING ? Server.GATEWAY : Server.LOCK_SERVICE;
+        return state() == State.OPENING ? Server.GATEWAY : Server.LOCK_SERVICE;
     }
 
     @Override
@@ -135,8 +103,8 @@ final class ExternalTenure extends Tenure {
     }
 
     @Override
-    protected String unconfirmedReason() {
-        return "its lock service no longer confirms it";
+    protected LossReason unconfirmedReason() {
+        return LossReason.UNCONFIRMED_BY_SERVICE;
     }
 
     @Override

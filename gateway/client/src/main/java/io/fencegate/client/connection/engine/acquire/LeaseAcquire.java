@@ -83,7 +83,7 @@ final class LeaseAcquire {
     }
 
     private State start(final long nowNs) {
-        if (loop.isReconnecting()) {
+        if (!loop.hasClient()) {
             failIfLoginIsRefused(nowNs);
             failIfTryIsOverdue(nowNs);
         }
@@ -91,7 +91,7 @@ final class LeaseAcquire {
             return State.ABANDONED;
         }
         final Tenure releasing = slot.predecessor();
-        if (loop.isReconnecting() || releasing != null && state != State.NEW) {
+        if (!loop.hasClient() || releasing != null && state != State.NEW) {
             return state;
         }
         // The attempt counts even if a full heap interrupts it.

@@ -41,25 +41,21 @@ final class LeaseRelease {
         this.slot = slot;
     }
 
-    /**
-     * Runs the current state once, and returns whether it has changed. A switch would need a class of its own, which a
-     * full heap at the first release would make unusable for good.
-     */
+    /** Runs the current state once, and returns whether it has changed. */
     boolean poll(final long nowNs) {
         final State before = state;
-        if (state == State.DUE) {
-            state = start(nowNs);
-        } else if (state == State.PENDING) {
-            state = pollPending(nowNs);
-        } else if (state == State.EXPIRING && slot.hasPassed(expiredNs, nowNs)) {
-            state = State.ENDED;
-        }
+        state = switch (state) {
+            case DUE -> start(nowNs);
+            case PENDING -> pollPending(nowNs);
+            case EXPIRING -> slot.hasPassed(expiredNs, nowNs) ? State.ENDED : state;
+            case ENDED -> state;
+        };
         return state != before;
     }
 
     private State start(final long nowNs) {
         final long delayNs = hasMinimum && !slot.hasPassed(minimumEndNs, nowNs) ? minimumEndNs - nowNs : 0;
-        if (loop.isReconnecting()) {
+        if (!loop.hasClient()) {
             return state;
         }
         tenure.lease().release(tenure.granted(), Math.min(LockRequest.ceilMs(delayNs), DELAY_MAX_MS), nowNs);

@@ -4,7 +4,9 @@ import io.fencegate.client.connection.engine.lock.LockRequest;
 import io.fencegate.client.connection.engine.lock.LockSlot;
 import io.fencegate.client.connection.engine.lock.Tenure;
 import io.fencegate.client.connection.engine.lock.Waiter;
+import io.fencegate.client.connection.engine.loop.Activity;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
+import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.error.FencedException;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
@@ -22,29 +24,12 @@ import java.util.concurrent.TimeUnit;
 /**
  * A {@link Tenure} whose lock is a lease from the sequencer, which it keeps with a {@link LeaseMachine}.
  *
- * <pre>
- *   ACQUIRING ---&gt; OPENING ---&gt; HELD ---&gt; RELEASING ---&gt; DONE
- * </pre>
- *
- * <p>An open that another grant can fix goes back to the acquire. A waiter that leaves skips to the release, or to the
- * end if it has no grant.
+ * <p>An open that another grant can fix goes back to the acquire.
  */
 sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits UnrenewedTenure, CommandTenure {
-    private enum Step {
-        /** The {@link LeaseAcquire} is getting a grant. */
-        ACQUIRING,
-        /** The lease is renewed while the gateway raises its fence. */
-        OPENING,
-        /** The waiter has got the lock. */
-        HELD,
-        /** The {@link LeaseRelease} is giving the lease back. */
-        RELEASING,
-        DONE
-    }
 
     private final LeaseAcquire acquire;
     private final LeaseRelease release;
-    private Step step = Step.ACQUIRING;
 
     /** Null until the current client is first used. */
     private LeaseMachine lease;
@@ -65,42 +50,18 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
     }
 
     @Override
-    protected boolean advance(final long nowNs) {
-        boolean hasProgress = false;
-        while (poll(nowNs)) {
-            hasProgress = true;
-        }
-        return hasProgress;
-    }
-
-    /** Runs the current step once. Like each step's method, it returns whether there was progress. */
-    private boolean poll(final long nowNs) {
-        return switch (step) {
-            case ACQUIRING -> pollAcquire(nowNs);
-            case OPENING -> pollOpen(nowNs);
-            case HELD -> pollHeld(nowNs);
-            case RELEASING -> pollRelease(nowNs);
-            case DONE -> pollDone();
-        };
-    }
-
-    private boolean moveTo(final Step next) {
-        step = next;
-        return true;
-    }
-
-    private boolean pollAcquire(final long nowNs) {
+    protected boolean pollAcquire(final long nowNs) {
         final boolean hasProgress = acquire.poll(nowNs);
         if (acquire.isGranted()) {
             return moveTo(onGranted(nowNs));
         }
-        return acquire.isAbandoned() ? moveTo(Step.DONE) : hasProgress;
+        return acquire.isAbandoned() ? moveTo(State.DONE) : hasProgress;
     }
 
-    private Step onGranted(final long nowNs) {
+    private State onGranted(final long nowNs) {
         granted = lease.grant();
         if (waiter.isDone()) {
-            return Step.RELEASING;
+            return State.RELEASING;
         }
         final LockRequest request = waiter.request;
         // A grant from the queue whose first renewal failed may not cover the minimum yet.
@@ -115,12 +76,13 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
         tick = isTick ? new TickCheck(granted, request.minimumHoldNs(), waiter.createdNs, nowNs) : null;
         lease.keep(ttlMs, nowNs);
         open(granted, nowNs);
-        return Step.OPENING;
+        return State.OPENING;
     }
 
-    private boolean pollOpen(final long nowNs) {
+    @Override
+    protected boolean pollOpen(final long nowNs) {
         if (waiter.isDone() || lease.state() != LeaseMachine.State.KEEPING) {
-            return moveTo(Step.RELEASING);
+            return moveTo(State.RELEASING);
         }
         final FencegateException refusal = stopCause();
         if (refusal != null) {
@@ -128,15 +90,15 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
         }
         final TickCheck.Result check = checkTick(nowNs);
         if (waiter.isDone()) {
-            return moveTo(Step.RELEASING);
+            return moveTo(State.RELEASING);
         }
         if (check == TickCheck.Result.RUN && !isRenewalOverdue && tryDeliver()) {
             onDelivered();
-            return moveTo(Step.HELD);
+            return moveTo(State.HELD);
         }
         if ((!isOpen() || waiter.isTry) && isOpenOverdue(nowNs)) {
             waiter.completeExceptionally(openTimeout());
-            return moveTo(Step.RELEASING);
+            return moveTo(State.RELEASING);
         }
         return false;
     }
@@ -149,25 +111,25 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
         return acquire.hasTriedHeal();
     }
 
-    private Step onOpenRefused(final FencegateException refusal, final long nowNs) {
+    private State onOpenRefused(final FencegateException refusal, final long nowNs) {
         if (refusal instanceof FencedException stale && stale.fenceToken() != 0 && !acquire.hasTriedHeal()) {
             // Without a seal key there is no proof to heal with.
             if (stale.proof() == 0 && waiter.mayRetryAfter(stale)) {
-                return Step.RELEASING;
+                return State.RELEASING;
             }
             dispose();
             acquire.heal(stale, nowNs);
-            return Step.ACQUIRING;
+            return State.ACQUIRING;
         }
         if (acquire.shouldReseal(refusal, nowNs)) {
             dispose();
             acquire.reseal(nowNs);
-            return Step.ACQUIRING;
+            return State.ACQUIRING;
         }
         if (!waiter.mayRetryAfter(refusal)) {
             waiter.completeExceptionally(refusal);
         }
-        return Step.RELEASING;
+        return State.RELEASING;
     }
 
     /** Ends the wait if the grant came too late for its tick. */
@@ -189,32 +151,19 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
         }
     }
 
-    boolean pollHeld(final long nowNs) {
-        return isOver() && moveTo(Step.RELEASING);
-    }
-
-    private boolean pollRelease(final long nowNs) {
+    @Override
+    protected boolean pollRelease(final long nowNs) {
         dispose();
         if (release.isDue() && isReleaseHeldBack(nowNs)) {
-            return loop.isClosed() && moveTo(Step.DONE);
+            return loop.isClosed() && moveTo(State.DONE);
         }
         final boolean hasProgress = release.poll(nowNs);
-        return release.hasEnded() ? moveTo(Step.DONE) : hasProgress;
+        return release.hasEnded() ? moveTo(State.DONE) : hasProgress;
     }
 
     /** Whether the lease must stay although this tenure no longer uses it. A closed connection lets it expire. */
     boolean isReleaseHeldBack(final long nowNs) {
         return false;
-    }
-
-    private boolean pollDone() {
-        onReleased();
-        return false;
-    }
-
-    /** Lets an unlock return before the release is confirmed. */
-    final void endUnlockWait() {
-        onReleased();
     }
 
     /** Returns the longest time for which the lease can still run without a renewal. */
@@ -272,7 +221,7 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
             case LOST -> onLeaseLost();
             default -> throw new IllegalStateException("event=" + event);
         }
-        if (step != Step.HELD) {
+        if (state() != State.HELD) {
             wake();
         }
     }
@@ -287,14 +236,14 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
 
     void onLeaseLost() {
         release.cancelMinimum();
-        lose("its lease expired or was revoked", failure());
+        lose(LossReason.ENDED, failure());
     }
 
     @Override
-    protected void onClientGone(final String reason) {
+    protected void onClientGone(final LossReason reason) {
         lose(reason, null);
         dispose();
-        if (step == Step.HELD || step == Step.RELEASING) {
+        if (state() == State.HELD || state() == State.RELEASING) {
             // An unlock does not wait for a release that has to go through the next client.
             endUnlockWait();
         }
@@ -302,11 +251,11 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
             lease.detach();
             lease = null;
         }
-        if (step == Step.ACQUIRING) {
+        if (state() == State.ACQUIRING) {
             acquire.onClientGone();
-        } else if (step != Step.DONE) {
+        } else if (state() != State.DONE) {
             release.onClientGone();
-            step = Step.RELEASING;
+            moveTo(State.RELEASING);
         }
     }
 
@@ -315,7 +264,7 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
         final FencegateException refusal = loop.locked(() -> release.firstFailure());
         final LockLostException loss = loss();
         return loss == null && refusal instanceof LeaseLostException
-                ? new LockLostException(slot.name(), grant().token(), "its lease expired or was revoked", refusal)
+                ? new LockLostException(slot.name(), grant().token(), LossReason.ENDED.clause(), refusal)
                 : loss;
     }
 
@@ -348,26 +297,20 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
     }
 
     @Override
-    protected boolean isDone() {
-        return step == Step.DONE;
-    }
-
-    @Override
-    protected boolean isResting() {
-        if (step == Step.RELEASING) {
-            return release.isDue() && isWithinMinimum();
+    protected Activity activity() {
+        if (state() == State.RELEASING) {
+            return release.isDue() && isWithinMinimum() ? Activity.RESTING : Activity.BUSY;
         }
-        return step == Step.HELD && !isWriting() && waiter.request.ttl().toSeconds() >= 1;
-    }
-
-    @Override
-    protected boolean isQueued() {
-        return acquire.isQueued();
+        if (acquire.isQueued()) {
+            return Activity.AWAITING_GRANT;
+        }
+        // A long sleep would delay the renewals of a short lease.
+        return waiter.request.ttl().toSeconds() >= 1 ? super.activity() : Activity.BUSY;
     }
 
     @Override
     protected Server awaitedServer() {
-        return step == Step.OPENING && !isOpen() ? Server.GATEWAY : Server.SEQUENCER;
+        return state() == State.OPENING && !isOpen() ? Server.GATEWAY : Server.SEQUENCER;
     }
 
     @Override
@@ -376,8 +319,8 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
     }
 
     @Override
-    protected String unconfirmedReason() {
-        return "the sequencer confirmed no renewal within the TTL";
+    protected LossReason unconfirmedReason() {
+        return LossReason.UNCONFIRMED;
     }
 
     @Override

@@ -4,7 +4,9 @@ import io.fencegate.client.connection.engine.future.Futures;
 import io.fencegate.client.connection.engine.lock.LockRequest;
 import io.fencegate.client.connection.engine.lock.LockSlot;
 import io.fencegate.client.connection.engine.lock.Waiter;
+import io.fencegate.client.connection.engine.loop.Activity;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
+import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.link.Server;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +38,7 @@ final class UnrenewedTenure extends LeaseTenure {
     }
 
     @Override
-    boolean pollHeld(final long nowNs) {
+    protected boolean pollHeld(final long nowNs) {
         if (slot.hasPassed(expiryNs, nowNs)) {
             onUnconfirmed();
         }
@@ -144,8 +146,8 @@ final class UnrenewedTenure extends LeaseTenure {
     }
 
     @Override
-    protected boolean isResting() {
-        return extension == null && super.isResting();
+    protected Activity activity() {
+        return extension == null ? super.activity() : Activity.BUSY;
     }
 
     @Override
@@ -154,7 +156,7 @@ final class UnrenewedTenure extends LeaseTenure {
     }
 
     @Override
-    protected String unconfirmedReason() {
-        return isDelivered ? "its TTL has passed" : super.unconfirmedReason();
+    protected LossReason unconfirmedReason() {
+        return isDelivered ? LossReason.TTL_PASSED : super.unconfirmedReason();
     }
 }

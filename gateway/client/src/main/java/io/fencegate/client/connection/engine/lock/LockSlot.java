@@ -1,6 +1,8 @@
 package io.fencegate.client.connection.engine.lock;
 
+import io.fencegate.client.connection.engine.loop.Activity;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
+import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.link.Server;
@@ -18,6 +20,16 @@ import java.util.Set;
  * <p>Its table runs it only after {@link #run()} or at a time passed to {@link #hasPassed}.
  */
 public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
+    private enum State {
+        OPEN,
+
+        /** The connection is closed. A holder that outlives that is supervised from {@link #closingNs} on. */
+        CLOSING,
+
+        /** No waiter and no lease is left. */
+        DONE
+    }
+
     private final ClientLoop loop;
     private final String name;
     private final LockTable table;
@@ -35,15 +47,13 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     private Tenure predecessor;
 
     private long closingNs;
-    private boolean isClosing;
+    private State state = State.OPEN;
+
+    /** Whether the tenure is lost and no longer excludes anybody, although it is not unlocked. */
     private boolean isDisplaced;
-    private boolean isDone;
 
-    /** What {@link #isResting()} returned last. It belongs to the table. */
-    boolean wasResting = true;
-
-    /** The same for {@link #isQueued()}. */
-    boolean wasQueued;
+    /** What {@link #activity()} returned last. It belongs to the table. */
+    Activity countedAs = Activity.RESTING;
 
     LockSlot(final ClientLoop loop, final String name, final LockTable table) {
         this.loop = loop;
@@ -262,10 +272,10 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         if (loop.isClosed()) {
             // The entry stays in the table, so that the owner can still unlock.
             onClosing();
-            isDone = true;
+            state = State.DONE;
         } else if (!isOwned() && next == null) {
             table.remove(this);
-            isDone = true;
+            state = State.DONE;
         } else if (!isOwned()) {
             tenure = table.newTenure(this, next);
             isDisplaced = false;
@@ -298,12 +308,12 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     }
 
     private void superviseHolder(final long nowNs) {
-        if (isClosing && !outlivesClose()) {
-            tenure.lose(ClientLoop.CLOSED, null);
-        } else if (isClosing
+        if (state == State.CLOSING && !outlivesClose()) {
+            tenure.lose(LossReason.CLOSED, null);
+        } else if (state == State.CLOSING
                 && !tenure.waiter.request.isJob()
                 && hasPassed(closingNs + tenure.waiter.request.ttl().toNanos(), nowNs)) {
-            tenure.lose("its leader was still running one TTL after the connection was closed", null);
+            tenure.lose(LossReason.LEADER_OVERDUE, null);
         }
         tenure.endIfAbandoned();
         if (tenure.isUnlockOverdue(nowNs)) {
@@ -339,22 +349,20 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         return next;
     }
 
-    /** Whether the tenure has steps left that its own thread does not drive. */
+    /** Whether no caller drives the tenure with duty cycles of its own. */
     boolean isUnattended() {
-        return !isResting() && (tenure == null || tenure.waiter.caller == null || tenure.waiter.isAsleep);
+        return tenure == null || tenure.waiter.caller == null || tenure.waiter.isAsleep;
     }
 
-    boolean isResting() {
-        return isDone || tenure != null && tenure.isResting();
-    }
-
-    /** Whether the tenure waits in the sequencer's queue. */
-    boolean isQueued() {
-        return !isDone && tenure != null && tenure.isQueued();
+    Activity activity() {
+        if (isDone()) {
+            return Activity.RESTING;
+        }
+        return tenure == null ? Activity.BUSY : tenure.activity();
     }
 
     boolean isDone() {
-        return isDone;
+        return state == State.DONE;
     }
 
     /** Fails the waiters, and ends the tenure unless it outlives the close. */
@@ -363,9 +371,9 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
             waiter.completeExceptionally(loop.closedException());
         }
         if (tenure != null && !outlivesClose()) {
-            tenure.lose(ClientLoop.CLOSED, null);
+            tenure.lose(LossReason.CLOSED, null);
         }
-        isClosing = true;
+        state = State.CLOSING;
         closingNs = System.nanoTime();
         run();
     }
@@ -374,7 +382,7 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         return tenure != null && tenure.outlivesClose();
     }
 
-    void onClientGone(final String reason) {
+    void onClientGone(final LossReason reason) {
         if (predecessor != null) {
             predecessor.onClientGone(reason);
         }

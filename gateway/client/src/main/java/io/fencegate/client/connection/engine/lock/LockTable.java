@@ -4,15 +4,18 @@ import io.fencegate.client.connection.engine.callback.ClientLog;
 import io.fencegate.client.connection.engine.future.AcquireFuture;
 import io.fencegate.client.connection.engine.future.Futures;
 import io.fencegate.client.connection.engine.jvm.Heap;
+import io.fencegate.client.connection.engine.loop.Activity;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.connection.engine.loop.LoopIdle;
 import io.fencegate.client.connection.engine.loop.LoopLocks;
+import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.connection.engine.loop.Task;
 import io.fencegate.client.connection.engine.loop.Timers;
 import io.fencegate.client.link.OutOfMemory;
 import io.fencegate.client.session.WakeupScheduler;
 import io.fencegate.core.grant.Grant;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +57,10 @@ public final class LockTable implements Task, LoopLocks {
     private final WakeupScheduler<LockSlot> scheduler = new WakeupScheduler<>();
     private final Queue<LockSlot> sweepOrder = new ArrayDeque<>();
     private final DisplacedTenures displaced = new DisplacedTenures();
+
+    /** The number of slots with each {@link LockSlot#countedAs}. */
+    private final int[] slotCounts = new int[Activity.values().length];
+
     private final Timers timers;
     private final ClientLoop loop;
     private final Source source;
@@ -62,8 +69,6 @@ public final class LockTable implements Task, LoopLocks {
     private long acquiredNs = sweptNs;
     private long ttlShortestNs = Long.MAX_VALUE;
     private int unfinishedCount;
-    private int activeCount;
-    private int queuedCount;
 
     /** Where the locks come from. */
     public interface Source {
@@ -297,7 +302,7 @@ public final class LockTable implements Task, LoopLocks {
         if (tenure != null && loop.locked(tenure::isHeld) && !isLive.test(tenure.grant())) {
             loop.update(() -> {
                 if (tenure.isHeld()) {
-                    tenure.lose("its lease has ended", null);
+                    tenure.lose(LossReason.ENDED, null);
                 }
             });
         }
@@ -410,18 +415,17 @@ public final class LockTable implements Task, LoopLocks {
         if (slot.isDone()) {
             return false;
         }
-        // A lease from the queue is renewed first, and the loop must not sleep through that response.
-        final boolean hasProgress = slot.work(nowNs) || slot.wasQueued && !slot.isQueued();
-        if (hasProgress && slot.isUnattended()) {
+        boolean hasProgress = slot.work(nowNs);
+        final Activity activity = slot.activity();
+        if (activity != slot.countedAs) {
+            // A lease from the queue is renewed first, and the loop must not sleep through that response.
+            hasProgress |= slot.countedAs == Activity.AWAITING_GRANT;
+            count(slot.countedAs, -1);
+            count(activity, 1);
+            slot.countedAs = activity;
+        }
+        if (hasProgress && activity != Activity.RESTING && slot.isUnattended()) {
             loop.callers().onWorkForOthers();
-        }
-        if (slot.isResting() != slot.wasResting) {
-            slot.wasResting = !slot.wasResting;
-            activeCount += slot.wasResting ? -1 : 1;
-        }
-        if (slot.isQueued() != slot.wasQueued) {
-            slot.wasQueued = !slot.wasQueued;
-            queuedCount += slot.wasQueued ? 1 : -1;
         }
         if (slot.isDone()) {
             unfinishedCount--;
@@ -451,13 +455,20 @@ public final class LockTable implements Task, LoopLocks {
     }
 
     @Override
-    public boolean isResting() {
-        return activeCount == 0;
+    public Activity activity() {
+        if (countOf(Activity.BUSY) + countOf(Activity.AWAITING_GRANT) == 0) {
+            return Activity.RESTING;
+        }
+        return countOf(Activity.BUSY) > 0 || scheduler.hasReady() ? Activity.BUSY : Activity.AWAITING_GRANT;
     }
 
-    @Override
-    public boolean awaitsOnlyGrants() {
-        return activeCount == queuedCount && !scheduler.hasReady();
+    private int countOf(final Activity activity) {
+        return slotCounts[activity.ordinal()];
+    }
+
+    /** Resting slots are not counted, because they come and go without a duty cycle. */
+    private void count(final Activity activity, final int change) {
+        slotCounts[activity.ordinal()] += activity == Activity.RESTING ? 0 : change;
     }
 
     @Override
@@ -495,14 +506,14 @@ public final class LockTable implements Task, LoopLocks {
 
     /** Also rebuilds the schedule, which a full heap may have left half updated. */
     @Override
-    public void onClientGone(final String reason) {
+    public void onClientGone(final LossReason reason) {
         final List<LockSlot> unfinished = unfinishedSlots();
         scheduler.restart(unfinished);
         sweepOrder.clear();
         sweepOrder.addAll(unfinished);
         unfinishedCount = unfinished.size();
-        activeCount = (int) unfinished.stream().filter(slot -> !slot.wasResting).count();
-        queuedCount = (int) unfinished.stream().filter(slot -> slot.wasQueued).count();
+        Arrays.fill(slotCounts, 0);
+        unfinished.forEach(slot -> count(slot.countedAs, 1));
         loop.idle().setGrantSignal(null);
         unfinished.forEach(slot -> slot.onClientGone(reason));
     }
@@ -528,10 +539,7 @@ public final class LockTable implements Task, LoopLocks {
 
     /** Whether a lock can be unavailable although nobody holds it, as far as the connection knows. */
     boolean mayWithholdGrants() {
-        return loop.hasSequencer()
-                && (loop.isDamaged()
-                        || loop.isReconnecting()
-                        || loop.sequencer().mayWithholdGrants());
+        return loop.hasSequencer() && (!loop.hasClient() || loop.sequencer().mayWithholdGrants());
     }
 
     WakeupScheduler<LockSlot> scheduler() {

@@ -5,7 +5,9 @@ import io.fencegate.client.Receipts;
 import io.fencegate.client.connection.engine.callback.ClientLog;
 import io.fencegate.client.connection.engine.callback.OrderedCallbacks;
 import io.fencegate.client.connection.engine.future.WriteFuture;
+import io.fencegate.client.connection.engine.loop.CallerWait;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
+import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.connection.engine.loop.Polled;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LockLostException;
@@ -31,7 +33,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.collections.ArrayUtil;
@@ -49,13 +52,8 @@ public final class LockWriter implements Polled {
     private static final long NO_TIMEOUT_NS = Long.MAX_VALUE / 4;
 
     private static final int UNCOMPLETED_MAX = 4 * ClientLoop.WINDOW_WRITES_MAX;
-    private static final long PAUSE_MIN_NS = TimeUnit.MICROSECONDS.toNanos(20);
-    private static final long PAUSE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long YIELD_NS = TimeUnit.MICROSECONDS.toNanos(400);
     private static final long BURST_POLL_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final int BURST_WRITES_MIN = 8;
-    private static final int PAUSE_DIVISOR = 8;
-    private static final String STOPPED = "the gateway no longer accepts its writes";
 
     private final ClientLoop loop;
     private final Tenure tenure;
@@ -188,15 +186,12 @@ public final class LockWriter implements Polled {
             tenure.checkHeld();
             session.askForOffsets();
         });
-        final long startNs = System.nanoTime();
-        while (true) {
-            final T value = loop.locked(query, this::queryOffsets);
-            if (value != null) {
-                return value;
-            }
-            checkTime(startNs);
-            pause(startNs);
-        }
+        final AtomicReference<T> value = new AtomicReference<>();
+        await(() -> {
+            value.set(queryOffsets(query));
+            return value.get() != null;
+        });
+        return value.get();
     }
 
     /**
@@ -209,11 +204,7 @@ public final class LockWriter implements Polled {
                 session.askAgain();
             }
         });
-        final long startNs = System.nanoTime();
-        while (loop.locked(this, LockWriter::isReopening)) {
-            checkTime(startNs);
-            pause(startNs);
-        }
+        await(() -> !isReopening());
     }
 
     private boolean isReopening() {
@@ -242,9 +233,7 @@ public final class LockWriter implements Polled {
     public void flush() {
         awaitPending();
         final long startNs = System.nanoTime();
-        while (!loop.locked(() -> tryFlush(startNs))) {
-            pause(startNs);
-        }
+        CallerWait.until(() -> loop.locked(() -> tryFlush(startNs)));
     }
 
     /** Returns false while a timed-out write may still get its outcome. A log does not wait for that: it steps down. */
@@ -272,12 +261,12 @@ public final class LockWriter implements Polled {
     /** Waits until the gateway has responded to earlier writes, including those that timed out. */
     public void awaitSettled() {
         awaitPending();
-        final long startNs = System.nanoTime();
-        while (loop.locked(() -> timedOut > 0)) {
-            tenure.checkHeld();
-            checkTime(startNs);
-            pause(startNs);
-        }
+        await(() -> {
+            if (timedOut > 0) {
+                tenure.checkHeld();
+            }
+            return timedOut == 0;
+        });
     }
 
     /** Called without the mutex. */
@@ -289,10 +278,11 @@ public final class LockWriter implements Polled {
             last.exceptionally(failure -> null).join();
         }
         // Not join(), which could run the application's continuations or wait for them.
-        final long startNs = System.nanoTime();
-        while (future != null && !future.isDone()) {
-            OrderedCallbacks.beforeWait();
-            pause(startNs);
+        if (future != null && !future.isDone()) {
+            CallerWait.until(() -> {
+                OrderedCallbacks.beforeWait();
+                return future.isDone();
+            });
         }
     }
 
@@ -309,18 +299,9 @@ public final class LockWriter implements Polled {
     }
 
     private <T> Write<T> offer(final Write<T> write) {
-        if (loop.locked(this, write, LockWriter::tryOffer)) {
-            return write;
+        if (!loop.locked(this, write, LockWriter::tryOffer)) {
+            await(() -> tryOffer(write));
         }
-        final long startNs = System.nanoTime();
-        do {
-            checkTime(startNs);
-            if (System.nanoTime() - startNs < YIELD_NS) {
-                Thread.yield();
-            } else {
-                pause(startNs);
-            }
-        } while (!loop.locked(this, write, LockWriter::tryOffer));
         return write;
     }
 
@@ -411,14 +392,24 @@ public final class LockWriter implements Polled {
         return uncompleted;
     }
 
-    private void checkTime(final long startNs) {
-        if (System.nanoTime() - startNs > loop.timeoutNs() && loop.locked(() -> isTimedOut(startNs))) {
-            throw loop.timedOut(Server.GATEWAY, resource());
-        }
+    /** Blocks until a condition holds, which is tested with the mutex. Throws if the gateway stops making progress. */
+    private void await(final BooleanSupplier isOver) {
+        final long startNs = System.nanoTime();
+        final Supplier<Boolean> test = () -> {
+            if (isOver.getAsBoolean()) {
+                return true;
+            }
+            if (isTimedOut(startNs)) {
+                throw loop.timedOut(Server.GATEWAY, resource());
+            }
+            return false;
+        };
+        CallerWait.until(() -> loop.locked(test));
     }
 
     private boolean isTimedOut(final long startNs) {
-        return System.nanoTime() - progressNs(startNs) > loop.timeoutNs();
+        final long nowNs = System.nanoTime();
+        return nowNs - startNs > loop.timeoutNs() && nowNs - progressNs(startNs) > loop.timeoutNs();
     }
 
     /** Returns when this writer's requests last came closer to their responses, but no time before {@code sinceNs}. */
@@ -431,14 +422,6 @@ public final class LockWriter implements Polled {
 
     boolean isLoggingIn() {
         return gateway.isLoggingIn();
-    }
-
-    private static void pause(final long startNs) {
-        final boolean wasInterrupted = Thread.interrupted();
-        LockSupport.parkNanos(Math.min(PAUSE_MIN_NS + (System.nanoTime() - startNs) / PAUSE_DIVISOR, PAUSE_MAX_NS));
-        if (wasInterrupted) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** Runs a duty cycle for this writer alone, on the thread of a caller. */
@@ -532,7 +515,7 @@ public final class LockWriter implements Polled {
         }
         loop.callbacks().completions().start();
         if (session.life().state() == WriterState.STOPPED && !isStopReported) {
-            tenure.lose(STOPPED, stopCause());
+            tenure.lose(LossReason.FENCED, stopCause());
             isStopReported = true;
         }
     }
@@ -557,7 +540,7 @@ public final class LockWriter implements Polled {
         if (window.outcome() == WriteOutcome.REFUSED) {
             return session.life().stopReason() == null
                     ? WriterErrors.refusalOfOldest(session)
-                    : new LockLostException(resource(), token(), STOPPED, stopCause());
+                    : new LockLostException(resource(), token(), LossReason.FENCED.clause(), stopCause());
         }
         return WriterErrors.doubtOfOldest(session, gateway);
     }

@@ -4,7 +4,9 @@ import io.fencegate.client.LastRecord;
 import io.fencegate.client.connection.engine.callback.ClientLog;
 import io.fencegate.client.connection.engine.future.Futures;
 import io.fencegate.client.connection.engine.future.WriteFailures;
+import io.fencegate.client.connection.engine.loop.Activity;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
+import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.link.Server;
@@ -22,9 +24,34 @@ import java.util.function.Function;
  * One holding of a lock under one token, from the request for it to its release. A subclass acquires and releases the
  * lock at its source. This class manages the holds, the writer and the reporting of a loss.
  *
+ * <pre>
+ *   ACQUIRING ---&gt; OPENING ---&gt; HELD ---&gt; RELEASING ---&gt; DONE
+ * </pre>
+ *
+ * <p>A waiter that leaves skips to the release. A loss is not a state: it ends {@link State#HELD} as the last unlock
+ * does, and its {@link LossReason} stays for the holder to see.
+ *
  * <p>Public methods are thread-safe; the others need the loop's mutex.
  */
 public abstract class Tenure {
+    /** Each state has a method, which runs it once and returns whether there was progress. */
+    protected enum State {
+        /** The lock is requested at its source. */
+        ACQUIRING,
+
+        /** The lock is granted, and the gateway raises its fence. */
+        OPENING,
+
+        /** The waiter has got the lock. */
+        HELD,
+
+        /** The lock is being given back. */
+        RELEASING,
+
+        /** Nothing can be left of the lock. If the waiter has no result, it gets another tenure. */
+        DONE
+    }
+
     /** How long a lost lock still excludes local threads once its holder has seen the loss, and so may never unlock. */
     private static final long UNLOCK_GRACE_NS = TimeUnit.SECONDS.toNanos(3);
 
@@ -37,6 +64,7 @@ public abstract class Tenure {
     protected final Waiter waiter;
     private final CompletableFuture<Void> released = new CompletableFuture<>();
     private final Holds holds;
+    private State state = State.ACQUIRING;
     private Grant grant;
     private volatile LockWriter writes;
 
@@ -53,7 +81,11 @@ public abstract class Tenure {
     private boolean isLossSeen;
     private boolean isDisposed;
     private boolean isLossReported;
-    private String lossReason;
+
+    /** Null unless the lock is lost. */
+    private LossReason lossReason;
+
+    private long successorToken;
     private Throwable lossCause;
 
     protected Tenure(final ClientLoop loop, final LockSlot slot, final Waiter waiter) {
@@ -63,17 +95,59 @@ public abstract class Tenure {
         this.holds = new Holds(waiter.owner(), waiter.caller);
     }
 
-    /** Advances as far as possible, and returns whether there was progress. */
-    protected abstract boolean advance(long nowNs);
+    final boolean work(final long nowNs) {
+        boolean hasProgress = writes != null && writes.work(nowNs);
+        while (poll(nowNs)) {
+            hasProgress = true;
+        }
+        return hasProgress;
+    }
+
+    private boolean poll(final long nowNs) {
+        return switch (state) {
+            case ACQUIRING -> pollAcquire(nowNs);
+            case OPENING -> pollOpen(nowNs);
+            case HELD -> pollHeld(nowNs);
+            case RELEASING -> pollRelease(nowNs);
+            case DONE -> pollDone();
+        };
+    }
+
+    protected abstract boolean pollAcquire(long nowNs);
+
+    protected abstract boolean pollOpen(long nowNs);
+
+    protected boolean pollHeld(final long nowNs) {
+        return (!holds.needsLease() || isLost()) && !isWriting() && moveTo(State.RELEASING);
+    }
+
+    protected abstract boolean pollRelease(long nowNs);
+
+    private boolean pollDone() {
+        endUnlockWait();
+        return false;
+    }
+
+    protected final State state() {
+        return state;
+    }
+
+    /** Returns true, since that is progress. */
+    protected final boolean moveTo(final State next) {
+        state = next;
+        return true;
+    }
+
+    final boolean isDone() {
+        return state == State.DONE;
+    }
 
     /** Whether a release is in flight, so that not even this tenure's own waiter can get the lock from it. */
     protected abstract boolean isReleasing();
 
-    /** Whether nothing can be left of the lock. If the waiter has no result by then, it gets another tenure. */
-    protected abstract boolean isDone();
-
-    /** Whether the lock is just being held, so that the loop may sleep longer. */
-    protected abstract boolean isResting();
+    protected Activity activity() {
+        return state == State.HELD && !isWriting() ? Activity.RESTING : Activity.BUSY;
+    }
 
     /** Returns the server whose response this tenure is waiting for. */
     protected abstract Server awaitedServer();
@@ -82,17 +156,12 @@ public abstract class Tenure {
     protected abstract boolean isConfirmed();
 
     /** Returns why the lock counts as lost if it is not confirmed. */
-    protected abstract String unconfirmedReason();
+    protected abstract LossReason unconfirmedReason();
 
     protected abstract void stopRenewing();
 
     /** The client is being closed or replaced: drops everything that came from it. */
-    protected abstract void onClientGone(String reason);
-
-    /** Whether it waits in the sequencer's queue, and for nothing else. */
-    protected boolean isQueued() {
-        return false;
-    }
+    protected abstract void onClientGone(LossReason reason);
 
     /** Whether the lock was delivered, and its minimum hold time has not passed. */
     protected boolean isWithinMinimum() {
@@ -142,7 +211,7 @@ public abstract class Tenure {
 
     /** Throws if this thread could run alongside another hold of the same tenure. */
     public void checkUse(final Holds.Hold hold) {
-        if (!holds.isUsable(hold) && !loop.locked(() -> lossReason != null || holds.tryUse(hold))) {
+        if (!holds.isUsable(hold) && !loop.locked(() -> isLost() || holds.tryUse(hold))) {
             throw new IllegalStateException(sharedHoldsMessage());
         }
     }
@@ -164,18 +233,18 @@ public abstract class Tenure {
     /** Checked by the holder too, since after a pause its thread may run before the loop does. */
     private boolean checkConfirmation() {
         if (loop.isDamaged()) {
-            lose(ClientLoop.DAMAGED, null);
+            lose(LossReason.OUT_OF_MEMORY, null);
         } else if (!isConfirmed()) {
             onUnconfirmed();
         }
-        return holds.count() > 0 && lossReason == null;
+        return holds.count() > 0 && !isLost();
     }
 
     /** Like {@link #isHeld()}, for a holder that may skip its unlock if the result is false. */
     public boolean isHeldBy(final Holds.Hold hold) {
         return loop.locked(() -> {
             final boolean isHeld = isHeld();
-            if (lossReason != null && holds.isUser(hold)) {
+            if (isLost() && holds.isUser(hold)) {
                 onLossSeen();
             }
             return isHeld;
@@ -199,7 +268,7 @@ public abstract class Tenure {
 
     /** Returns why the lock was lost, or null if it was not. */
     public LockLostException loss() {
-        return loop.locked(() -> isHeld() || lossReason == null ? null : lostException());
+        return loop.locked(() -> isHeld() || !isLost() ? null : lostException());
     }
 
     /** Like {@link #loss()}, but includes a loss that only the release has shown. */
@@ -208,7 +277,7 @@ public abstract class Tenure {
     }
 
     public boolean isLostByClose() {
-        return loop.locked(() -> ClientLoop.CLOSED.equals(lossReason));
+        return loop.locked(() -> lossReason == LossReason.CLOSED);
     }
 
     /** Sets whether a closing connection keeps the lease for a leader that is stopping. Returns the previous value. */
@@ -225,7 +294,7 @@ public abstract class Tenure {
     public void onEnded(final Runnable action) {
         loop.update(() -> {
             endListeners = with(endListeners, action);
-            if (lossReason != null || isDisposed) {
+            if (isLost() || isDisposed) {
                 notifyEnded();
             }
         });
@@ -233,7 +302,7 @@ public abstract class Tenure {
 
     public void onLost(final Consumer<? super LockLostException> listener) {
         loop.update(() -> {
-            if (lossReason != null) {
+            if (isLost()) {
                 notifyLost(listener);
             } else {
                 lossListeners = with(lossListeners, listener);
@@ -263,7 +332,7 @@ public abstract class Tenure {
 
     private void throwUnseenFailure() {
         final LockWriter current = writes;
-        if (lossReason != null && current != null && loop.locked(current, LockWriter::hasUnhandled)) {
+        if (isLost() && current != null && loop.locked(current, LockWriter::hasUnhandled)) {
             current.awaitPending();
         }
         final FencegateException failure = hasFailures() ? loop.locked(failures, WriteFailures::takeUnseen) : null;
@@ -292,7 +361,7 @@ public abstract class Tenure {
 
     /** The holder of a lost lock may never unlock it, so that no call could throw the failure. */
     private void warnOfUnseenFailure() {
-        final FencegateException failure = lossReason != null && hasFailures() ? failures.unseen() : null;
+        final FencegateException failure = isLost() && hasFailures() ? failures.unseen() : null;
         if (failure != null) {
             loop.log()
                     .post(
@@ -356,7 +425,7 @@ public abstract class Tenure {
     public void stopRetaining(final Thread thread) {
         final boolean mayHaveEnded = loop.locked(() -> {
             wake();
-            return holds.stopRetaining(thread) && lossReason == null;
+            return holds.stopRetaining(thread) && !isLost();
         });
         awaitReleaseIf(mayHaveEnded, 0);
     }
@@ -368,7 +437,7 @@ public abstract class Tenure {
 
     /** Whether the last hold is given up, and a thread retains the lease, which is not known to be lost. */
     protected final boolean isOnlyRetained() {
-        return holds.count() == 0 && holds.needsLease() && lossReason == null;
+        return holds.count() == 0 && holds.needsLease() && !isLost();
     }
 
     /** Gives the lock back to a thread that retains its lease, and so would otherwise wait for itself. */
@@ -413,7 +482,7 @@ public abstract class Tenure {
         if (holds.remove(hold)) {
             loop.log().post(System.Logger.Level.WARNING, ClientLog.Topic.MISUSE, sharedHoldsMessage());
         }
-        return holds.count() == 0 && lossReason == null;
+        return holds.count() == 0 && !isLost();
     }
 
     private String sharedHoldsMessage() {
@@ -433,7 +502,7 @@ public abstract class Tenure {
     }
 
     protected boolean outlivesClose() {
-        return outlivesClose && holds.needsLease() && lossReason == null;
+        return outlivesClose && holds.needsLease() && !isLost();
     }
 
     protected boolean isLost() {
@@ -458,11 +527,7 @@ public abstract class Tenure {
         if (waiter.hasFailedToRelease) {
             drop(holds.latest());
         } else if (holds.isAbandoned()) {
-            lose(
-                    owner() == null
-                            ? "its HeldLock was garbage collected without being closed"
-                            : "its thread ended without unlocking it",
-                    null);
+            lose(owner() == null ? LossReason.HANDLE_COLLECTED : LossReason.THREAD_ENDED, null);
             holds.clear();
         }
     }
@@ -555,15 +620,6 @@ public abstract class Tenure {
         return true;
     }
 
-    final boolean work(final long nowNs) {
-        final boolean hasWritten = writes != null && writes.work(nowNs);
-        return advance(nowNs) || hasWritten;
-    }
-
-    protected boolean isOver() {
-        return (!holds.needsLease() || lossReason != null) && !isWriting();
-    }
-
     protected boolean isWriting() {
         return writes != null && writes.hasPending();
     }
@@ -584,7 +640,8 @@ public abstract class Tenure {
      */
     void onTokenSeen(final long token, final long requestedNs) {
         if (holds.needsLease() && token > grant.token() && requestedNs - openedNs >= 0) {
-            lose("a successor has the higher token " + Token.describe(token), null);
+            successorToken = token;
+            lose(LossReason.SUCCEEDED, null);
         }
     }
 
@@ -599,12 +656,12 @@ public abstract class Tenure {
     }
 
     /** Like {@link #dispose()}, it resumes where a full heap interrupted an earlier call. */
-    protected void lose(final String reason, final Throwable cause) {
-        if (holds.needsLease() && lossReason == null) {
+    protected void lose(final LossReason reason, final Throwable cause) {
+        if (holds.needsLease() && !isLost()) {
             lossReason = reason;
-            lossCause = cause;
+            lossCause = reason == LossReason.FAILED ? loop.fatalError() : cause;
         }
-        if (lossReason == null || isLossReported) {
+        if (!isLost() || isLossReported) {
             return;
         }
         wake();
@@ -617,7 +674,7 @@ public abstract class Tenure {
             lossListeners.remove();
         }
         notifyEnded();
-        final boolean isNotable = !lossReason.equals(ClientLoop.CLOSED) && !waiter.request.isSingleWrite();
+        final boolean isNotable = lossReason != LossReason.CLOSED && !waiter.request.isSingleWrite();
         if (isNotable) {
             loop.log()
                     .post(
@@ -659,7 +716,8 @@ public abstract class Tenure {
         return all;
     }
 
-    protected void onReleased() {
+    /** Lets an unlock return, even if the release is not confirmed. */
+    protected final void endUnlockWait() {
         released.complete(null);
     }
 
@@ -673,6 +731,12 @@ public abstract class Tenure {
     }
 
     private LockLostException lostException() {
-        return new LockLostException(grant.resource(), grant.token(), lossReason, lossCause);
+        String clause = lossReason.clause();
+        if (lossReason == LossReason.SUCCEEDED) {
+            clause += " " + Token.describe(successorToken);
+        } else if (lossReason == LossReason.FAILED) {
+            clause += " with " + lossCause;
+        }
+        return new LockLostException(grant.resource(), grant.token(), clause, lossCause);
     }
 }

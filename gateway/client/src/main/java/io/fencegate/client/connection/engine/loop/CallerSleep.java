@@ -184,16 +184,11 @@ final class CallerSleep implements Task {
     }
 
     @Override
-    public boolean isResting() {
-        return true;
-    }
-
-    @Override
     public void onClosing() {}
 
     /** A sleeper releases the wait itself when it leaves. */
     @Override
-    public void onClientGone(final String reason) {
+    public void onClientGone(final LossReason reason) {
         current = null;
         releaseUnlessInUse();
         onUnlocked();

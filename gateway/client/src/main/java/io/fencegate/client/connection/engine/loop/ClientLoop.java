@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
@@ -29,7 +30,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -40,13 +40,32 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>One mutex guards the client and all tasks. Nothing waits for a server or runs user code while holding it. A
  * background thread runs the duty cycle; blocking writers also run it when it is late, so they cannot starve renewals.
  *
+ * <pre>
+ *   CONNECTING ---&gt; SERVING ---&gt; DAMAGED ---&gt; RECONNECTING
+ *                      ^----------------------------'
+ * </pre>
+ *
+ * <p>A close ends any state, and {@link LoopDrain} then releases the leases. {@link LoopIdle} decides how the background
+ * thread waits, and {@link CallerWait} how the application's threads do.
+ *
  * <p>An {@link OutOfMemoryError} under the mutex may leave the client half updated. The loop then discards the client,
  * which loses the held locks, and connects a new one. A {@link LinkageError} on any thread, or an unexpected exception
  * on the loop's, would only recur. It closes the connection, and every call then names it.
  */
 public final class ClientLoop {
-    public static final String CLOSED = "the connection was closed";
-    public static final String DAMAGED = "the JVM ran out of memory";
+    /** The states of the client. Any thread may move to {@link #DAMAGED}, and only the loop's thread to the others. */
+    private enum State {
+        /** The loop's thread makes the first client, and runs no duty cycles yet. */
+        CONNECTING,
+
+        SERVING,
+
+        /** The client may be half updated. No duty cycle runs until it is discarded. */
+        DAMAGED,
+
+        /** Until the source has a new client, tasks run against the closed one or none, and so still time out. */
+        RECONNECTING
+    }
 
     /** How often a call that waits for a client checks whether the login was refused. */
     public static final long LOGIN_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -63,9 +82,9 @@ public final class ClientLoop {
     private static final int LOCK_YIELDS_MAX = 32;
     private static final int BACKLOG_POLLS_MAX = 32;
     private static final long CYCLE_LATE_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final ReentrantLock mutex = new ReentrantLock();
+    private final AtomicReference<State> state = new AtomicReference<>(State.CONNECTING);
 
     private final Supplier<Boolean> cycle = this::cycleAndPlan;
     private final BooleanSupplier lockedCycle = () -> locked(cycle);
@@ -77,7 +96,7 @@ public final class ClientLoop {
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final Thread thread;
     private final LoopIdle idle;
-    private final CallerPolling callers;
+    private final CallerWait callers;
     private final CallerSleep callerSleep = new CallerSleep(new SleeperLoop());
     private final UnsafeBuffer payloadView = new UnsafeBuffer();
     private final ClientSource source;
@@ -91,9 +110,9 @@ public final class ClientLoop {
     private FencegateClient client;
     private FencegateClient replacement;
     private volatile LinkDelay directDelay = new LinkDelay();
-    private volatile boolean isDamaged;
-    private volatile boolean isReconnecting;
+
     private volatile boolean hasConnected;
+    private Activity activity = Activity.RESTING;
     private boolean hadProgress;
     private boolean hadClientWork;
     private boolean hadCallbacks;
@@ -102,6 +121,11 @@ public final class ClientLoop {
     private volatile boolean isClosed;
     private volatile Throwable failure;
 
+    static {
+        // A loss is its first use, and a class whose initialization meets a full heap stays unusable.
+        LossReason.values();
+    }
+
     public ClientLoop(final ClientSource source, final Duration timeout) {
         this.source = source;
         this.timeoutNs = timeout.toNanos();
@@ -109,7 +133,7 @@ public final class ClientLoop {
         thread = DaemonThreads.create(
                 "fencegate-connection", relay == null ? this::run : () -> RelayLoops.runCounted(this::run));
         idle = new LoopIdle(thread, relay, callerSleep);
-        callers = new CallerPolling(this, idle, this::cycleForCaller, callerSleep);
+        callers = new CallerWait(this, idle, this::cycleForCaller, callerSleep);
         tasks.add(callerSleep);
     }
 
@@ -123,7 +147,7 @@ public final class ClientLoop {
     /** Starts without a client, as if it had been discarded, and returns at once. */
     public void startInBackground() {
         source.connectLater();
-        isReconnecting = true;
+        state.set(State.RECONNECTING);
         Heap.prepare();
         thread.start();
     }
@@ -206,7 +230,7 @@ public final class ClientLoop {
     /** Returns what keeps the connection from a session, if that is more than a silent server, or else null. */
     public FencegateException connectFailure() {
         return locked(() -> {
-            if (isDamaged || isReconnecting || !source.hasSequencer()) {
+            if (!hasClient() || !source.hasSequencer()) {
                 return source.connectFailure();
             }
             return lacksProxy() ? client.proxyFailure() : client.loginRefusal();
@@ -224,6 +248,11 @@ public final class ClientLoop {
             return failure == null ? null : closedException();
         }
         return connectFailure();
+    }
+
+    /** Returns what has closed the connection, or null. */
+    public Throwable fatalError() {
+        return failure;
     }
 
     public ClientLog log() {
@@ -310,9 +339,9 @@ public final class ClientLoop {
         return payloadView;
     }
 
-    /** Whether the client is closed, and its replacement is not connected yet. */
-    public boolean isReconnecting() {
-        return isReconnecting;
+    /** Whether {@link #client()} may be given new work. */
+    public boolean hasClient() {
+        return state.get() == State.SERVING;
     }
 
     public Callbacks callbacks() {
@@ -320,7 +349,7 @@ public final class ClientLoop {
     }
 
     public boolean isSequencerUnreachable() {
-        return isDamaged || unreachableServer() == Server.SEQUENCER;
+        return isDamaged() || unreachableServer() == Server.SEQUENCER;
     }
 
     /** Returns how long a call waits without progress. */
@@ -404,7 +433,7 @@ public final class ClientLoop {
     private void unlock(final boolean hasPolled) {
         try {
             if (relay != null) {
-                relay.onUnlock(hasPolled || isDamaged || locks != null && locks.hasReady());
+                relay.onUnlock(hasPolled || isDamaged() || locks != null && locks.hasReady());
             }
         } finally {
             mutex.unlock();
@@ -419,7 +448,7 @@ public final class ClientLoop {
 
     private Error noteError(final Error error) {
         if (OutOfMemory.isCauseOf(error)) {
-            isDamaged = true;
+            state.set(State.DAMAGED);
         } else if (error instanceof LinkageError && Thread.currentThread() != thread) {
             fail(error);
             wake();
@@ -430,13 +459,13 @@ public final class ClientLoop {
 
     /** Has the loop discard the client and its locks, once the heap has room. It needs no mutex. */
     public void markDamaged() {
-        isDamaged = true;
+        state.set(State.DAMAGED);
         wake();
     }
 
     /** Whether the client is about to be discarded, so that nothing it reports can be trusted. */
     public boolean isDamaged() {
-        return isDamaged;
+        return state.get() == State.DAMAGED;
     }
 
     public void wake() {
@@ -447,7 +476,7 @@ public final class ClientLoop {
         return idle;
     }
 
-    public CallerPolling callers() {
+    public CallerWait callers() {
         return callers;
     }
 
@@ -471,29 +500,22 @@ public final class ClientLoop {
     /** A caller may have had little stack left, and the client may then be half updated. */
     private Error noteCallersError(final Error error) {
         if (error instanceof StackOverflowError) {
-            isDamaged = true;
+            state.set(State.DAMAGED);
             return error;
         }
         return noteError(error);
     }
 
     private void run() {
-        try {
-            if (!isReconnecting) {
-                use(source.connect());
-            }
-        } catch (final Throwable unconnected) {
-            CloseHelper.quietClose(source);
-            started.completeExceptionally(
-                    unconnected instanceof LinkageError ? Libraries.explain(unconnected) : unconnected);
+        if (state.get() == State.CONNECTING && !connect()) {
             return;
         }
         try {
             while (!isClosed) {
-                serve();
+                runState();
             }
             if (failure == null) {
-                drain();
+                new LoopDrain(this, tasks, locks).run(() -> stopped.complete(null));
             }
         } catch (final Throwable unexpected) {
             fail(unexpected);
@@ -504,6 +526,60 @@ public final class ClientLoop {
         while (callbacks.supervise()) {
             LockSupport.parkNanos(LoopIdle.SLEEP_MAX_NS);
         }
+    }
+
+    /** Returns false if there is no client, and {@link #start()} throws why. */
+    private boolean connect() {
+        try {
+            use(source.connect());
+            return true;
+        } catch (final Throwable unconnected) {
+            CloseHelper.quietClose(source);
+            started.completeExceptionally(
+                    unconnected instanceof LinkageError ? Libraries.explain(unconnected) : unconnected);
+            return false;
+        }
+    }
+
+    private void runState() {
+        try {
+            switch (state.get()) {
+                case SERVING, RECONNECTING -> serve();
+                case DAMAGED -> discardClient();
+                default -> throw new IllegalStateException("state=" + state);
+            }
+        } catch (final Error error) {
+            if (!OutOfMemory.isCauseOf(error)) {
+                throw error;
+            }
+            Heap.pause();
+        }
+    }
+
+    private void serve() {
+        if (source.hasFailed()) {
+            discardClient();
+        } else {
+            idle.idle(relay == null ? locked(cycle) : RelayLoops.runLimited(lockedCycle));
+            followServers();
+        }
+    }
+
+    /** Does nothing until the heap has room. */
+    private void discardClient() {
+        if (Heap.pause()) {
+            state.set(State.DAMAGED);
+            final LossReason reason = source.hasFailed() ? source.failureReason() : LossReason.OUT_OF_MEMORY;
+            update(() -> tasks.forEach(task -> task.onClientGone(reason)));
+            CloseHelper.quietCloseAll(client, replacement);
+            replacement = null;
+            source.reset();
+            state.set(State.RECONNECTING);
+        }
+    }
+
+    void cycleAndIdle() {
+        idle.idle(locked(cycle));
     }
 
     /** The pool is new too, because a full heap may have left the old one half updated. */
@@ -518,44 +594,20 @@ public final class ClientLoop {
         }
         directDelay = connected.directDelay();
         client = connected;
-        hasConnected |= !isReconnecting;
+        final State before = state.get();
+        if (before != State.DAMAGED) {
+            hasConnected |= before != State.RECONNECTING;
+            state.compareAndSet(before, State.SERVING);
+        }
         if (!started.isDone()) {
             startedNs = System.nanoTime();
         }
         started.complete(null);
     }
 
-    private void serve() {
-        try {
-            if (!isDamaged && !source.hasFailed()) {
-                idle.idle(relay == null ? locked(cycle) : RelayLoops.runLimited(lockedCycle));
-                followServers();
-            } else if (Heap.pause()) {
-                discardClient();
-            }
-        } catch (final Error error) {
-            if (!OutOfMemory.isCauseOf(error)) {
-                throw error;
-            }
-            Heap.pause();
-        }
-    }
-
-    /** Until the source has a new client, tasks run against the closed one, and so still time out. */
-    private void discardClient() {
-        isDamaged = true;
-        final String reason = source.hasFailed() ? source.failureReason() : DAMAGED;
-        update(() -> tasks.forEach(task -> task.onClientGone(reason)));
-        CloseHelper.quietCloseAll(client, replacement);
-        replacement = null;
-        source.reset();
-        isReconnecting = true;
-        isDamaged = false;
-    }
-
     /** The client's poll comes first in a cycle, so one more sends what the tasks have just started. */
     private void cycleForCaller() {
-        if (!isClosed && !isDamaged) {
+        if (!isClosed && !isDamaged()) {
             cycle();
             if (hadProgress) {
                 cycle();
@@ -566,29 +618,28 @@ public final class ClientLoop {
     private boolean cycleAndPlan() {
         final boolean hasWorked = cycle();
         if (relay != null) {
-            relay.plan(tasks, locks, hasWorked, hadCallbacks || isClosed);
+            relay.plan(tasks, locks, activity, hasWorked, hadCallbacks || isClosed);
         }
         return hasWorked;
     }
 
     private boolean cycle() {
-        if (isDamaged) {
+        if (isDamaged()) {
             return false;
         }
         final int workCount = client == null ? 0 : pollClient();
         cycledNs = System.nanoTime();
         boolean hasProgress = false;
-        boolean isResting = true;
-        boolean awaitsOnlyGrants = true;
+        Activity busiest = Activity.RESTING;
         for (int i = 0; i < tasks.size(); i++) {
             hasProgress |= tasks.get(i).work(cycledNs);
-            isResting &= tasks.get(i).isResting();
-            awaitsOnlyGrants &= tasks.get(i).awaitsOnlyGrants();
+            busiest = busiest.max(tasks.get(i).activity());
         }
         hadProgress = hasProgress;
         hadClientWork = workCount > 0;
-        idle.setResting(isResting);
-        final boolean isQueued = awaitsOnlyGrants && !isResting && source.hasSequencer() && !isReconnecting;
+        activity = busiest;
+        idle.setResting(activity == Activity.RESTING);
+        final boolean isQueued = activity == Activity.AWAITING_GRANT && source.hasSequencer() && hasClient();
         idle.setGrantSignal(isQueued ? sequencer().grantSignal() : null);
         tasks.removeIf(Task::isDone);
         hadCallbacks = callbacks.supervise();
@@ -627,59 +678,10 @@ public final class ClientLoop {
             update(() -> {
                 tasks.forEach(task -> task.onClientGone(source.moveReason()));
                 use(replacement);
-                isReconnecting = false;
                 replacement = null;
             });
             callbacks.execute(closeOld);
         }
-    }
-
-    private void drain() {
-        update(() -> tasks.forEach(Task::onClosing));
-        finishTasks(task -> task.unfinished() - task.outliving());
-        if (sum(Task::outliving) > 0) {
-            stopped.complete(null);
-            while (sum(Task::outliving) > 0 && !isDamaged) {
-                idle.idle(locked(cycle));
-            }
-            finishTasks(Task::unfinished);
-        }
-        if (sum(Task::unfinished) > 0) {
-            log.post(
-                    System.Logger.Level.WARNING,
-                    ClientLog.Topic.GIVE_UP,
-                    "Closed the connection before all releases were confirmed. Those leases are left to expire.");
-        }
-    }
-
-    /** A release follows its lock's writes, so it gets a timeout of its own if those have used up theirs. */
-    private void finishTasks(final ToIntFunction<Task> remaining) {
-        runWhileFinishing(remaining);
-        if (sum(task -> task.giveUpWrites() ? 1 : 0) > 0) {
-            runWhileFinishing(remaining);
-        }
-    }
-
-    /** Runs until nothing remains, or nothing has finished for the timeout. */
-    private void runWhileFinishing(final ToIntFunction<Task> remaining) {
-        long progressNs = System.nanoTime();
-        int left = sum(remaining);
-        while (left > 0 && !isCloseOverdue(progressNs)) {
-            idle.idle(locked(cycle));
-            final int before = left;
-            left = sum(remaining);
-            progressNs = left < before ? System.nanoTime() : progressNs;
-        }
-    }
-
-    private boolean isCloseOverdue(final long finishedNs) {
-        final long limitNs = CLOSE_TIMEOUT_NS + exchangeDelayNs();
-        return System.nanoTime() - finishedNs >= limitNs
-                && !locked(() -> locks.hasWrittenSince(System.nanoTime() - limitNs));
-    }
-
-    private int sum(final ToIntFunction<Task> count) {
-        return locked(() -> tasks.stream().mapToInt(count).sum());
     }
 
     /** Holders and leaders learn the cause with their loss, and do not take it for a plain close. */
@@ -688,7 +690,7 @@ public final class ClientLoop {
             if (!log.isMuted()) {
                 Callbacks.report(closedException().getMessage(), failure);
             }
-            update(() -> tasks.forEach(task -> task.onClientGone("the connection failed with " + failure)));
+            update(() -> tasks.forEach(task -> task.onClientGone(LossReason.FAILED)));
         }
     }
 
@@ -696,7 +698,7 @@ public final class ClientLoop {
         try {
             update(() -> {
                 tasks.forEach(Task::onClosing);
-                tasks.forEach(task -> task.onClientGone(CLOSED));
+                tasks.forEach(task -> task.onClientGone(LossReason.CLOSED));
                 tasks.clear();
             });
         } finally {
@@ -725,7 +727,7 @@ public final class ClientLoop {
 
         @Override
         public boolean isServing() {
-            return !isClosed && !isDamaged;
+            return !isClosed && !isDamaged();
         }
 
         @Override

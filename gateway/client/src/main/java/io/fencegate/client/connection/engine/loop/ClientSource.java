@@ -44,8 +44,8 @@ public interface ClientSource extends AutoCloseable {
     }
 
     /** Returns why {@link #reconnectIfMoved()} replaces a client that works. */
-    default String moveReason() {
-        return "the local Fencegate restarted on other ports";
+    default LossReason moveReason() {
+        return LossReason.SERVER_MOVED;
     }
 
     /** Whether the client must be discarded, as after its media driver has died. It throws if a new one would fail too. */
@@ -54,8 +54,8 @@ public interface ClientSource extends AutoCloseable {
     }
 
     /** Returns why {@link #hasFailed()}. */
-    default String failureReason() {
-        return "the embedded media driver failed";
+    default LossReason failureReason() {
+        return LossReason.DRIVER_FAILED;
     }
 
     /** The client was discarded: stops the source's own media driver, and starts again from nothing. */

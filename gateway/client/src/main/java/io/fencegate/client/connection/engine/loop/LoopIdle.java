@@ -6,16 +6,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * How a connection's background thread waits between duty cycles. It sleeps in proportion to the time since the last
- * activity, because most responses wake nobody. Those to follows do, so they do not count as activity. So does the
- * grant of a queued acquire, and a loop that waits for nothing else sleeps at once.
- *
- * <p>Through a proxy every response wakes the thread, so it leaves its sleeps to a {@link RelaySleep}. While a caller
- * sleeps on the sockets, the thread stays off them, and only runs the timers.
- *
- * <p>One thread idles; any thread may call the other methods.
+ * How a connection's background thread waits between duty cycles. After each one it takes the first {@link Pause} that
+ * applies. One thread idles; any thread may call the other methods.
  */
 public final class LoopIdle {
+    private enum Pause {
+        /** A caller that writes in a burst polls for itself. The thread stays out of its way. */
+        STAND_BY,
+
+        /** The burst is over. A duty cycle follows at once, and finds the writes that did not wake the thread. */
+        RESUME,
+
+        /** A caller sleeps on the sockets. The thread stays off them, and only runs the timers. */
+        BEHIND_CALLER,
+
+        /** Every response of a proxy wakes the thread, so it sleeps as its {@link RelaySleep} has planned. */
+        ON_PROXY,
+
+        /** Only queued acquires wait, and a grant wakes the thread, so it sleeps at once. */
+        ON_GRANT,
+
+        /**
+         * Most responses wake nobody, so the thread sleeps in proportion to the time since the last activity. Those to
+         * follows do wake it, and so are no activity.
+         */
+        BACK_OFF
+    }
+
     static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** How long a request may wait for the caller's next one. */
@@ -53,8 +70,11 @@ public final class LoopIdle {
     private volatile long burstPolledNs = activeNs - BURST_GAP_NS;
     private volatile long burstStartNs = burstPolledNs;
     private volatile long lingerEndNs = activeNs;
-    private volatile boolean isStandingBy;
+    private volatile Pause pause = Pause.BACK_OFF;
+
+    /** Whether the thread may be asleep for longer than {@link #SLEEP_MAX_NS}. */
     private volatile boolean isRestingNow;
+
     private volatile boolean hasCallerPolled;
     private volatile boolean isFollowerPolling;
 
@@ -149,7 +169,7 @@ public final class LoopIdle {
 
     /** Has the loop send an asynchronous write and receive its response, unless it is on standby for a burst. */
     public void onWrite(final long nowNs) {
-        if (!isStandingBy) {
+        if (pause != Pause.STAND_BY) {
             activeNs = nowNs;
             interruptSleep();
         }
@@ -192,43 +212,63 @@ public final class LoopIdle {
         Thread.interrupted();
         final long nowNs = System.nanoTime();
         final long quietNs = nowNs - activeNs;
-        if (standBy(nowNs)) {
-            return;
+        // In proportion to the length of a burst, so that a short one is not delayed.
+        final long standByNs = Math.min((burstPolledNs - burstStartNs) / SLEEP_DIVISOR, STANDBY_MAX_NS);
+        final ResponseSignal grants = grantSignal;
+        final Pause next = choose(standByNs >= STANDBY_MIN_NS && nowNs - burstPolledNs < BURST_GAP_NS, grants != null);
+        if (next != pause) {
+            isRestingNow = false;
+            pause = next;
+        }
+        switch (next) {
+            case STAND_BY -> park(standByNs);
+            case RESUME -> activeNs = nowNs;
+            case BEHIND_CALLER -> park(SLEEP_MAX_NS);
+            case ON_PROXY -> sleepOnProxy(hasWorked, quietNs);
+            case ON_GRANT -> sleepOn(grants, hasWorked, SLEEP_MAX_NS);
+            case BACK_OFF -> backOff(hasWorked, quietNs);
+            default -> throw new IllegalStateException("pause=" + next);
+        }
+    }
+
+    private Pause choose(final boolean isInBurst, final boolean awaitsGrant) {
+        if (isInBurst) {
+            return Pause.STAND_BY;
+        }
+        if (pause == Pause.STAND_BY) {
+            return Pause.RESUME;
         }
         if (callerSleep.hasSleeper()) {
-            disarm();
-            isRestingNow = false;
-            LockSupport.parkNanos(SLEEP_MAX_NS);
-            return;
+            return Pause.BEHIND_CALLER;
         }
         if (relay != null) {
-            idleOnSocket(hasWorked, quietNs);
-            return;
+            return Pause.ON_PROXY;
         }
-        final ResponseSignal grants = grantSignal;
-        if (grants != null) {
-            isRestingNow = false;
-            sleepOn(grants, hasWorked, SLEEP_MAX_NS);
-            return;
-        }
+        return awaitsGrant ? Pause.ON_GRANT : Pause.BACK_OFF;
+    }
+
+    private void park(final long durationNs) {
+        disarm();
+        LockSupport.parkNanos(durationNs);
+    }
+
+    private void backOff(final boolean hasWorked, final long quietNs) {
         // Set first, so that either this thread sees a caller's shorter limit or the caller sees this.
         isRestingNow = true;
         final long sleepNs = Math.min(quietNs / SLEEP_DIVISOR, sleepMaxNs);
         isRestingNow = sleepNs > SLEEP_MAX_NS;
-        final ResponseSignal current = signal;
-        if (current != null && sleepNs >= SIGNAL_SLEEP_MIN_NS && !isFollowerPolling) {
-            sleepOn(current, hasWorked, sleepNs);
-            return;
-        }
-        disarm();
-        if (hasWorked || quietNs < YIELD_NS) {
+        final ResponseSignal follows = signal;
+        if (follows != null && sleepNs >= SIGNAL_SLEEP_MIN_NS && !isFollowerPolling) {
+            sleepOn(follows, hasWorked, sleepNs);
+        } else if (hasWorked || quietNs < YIELD_NS) {
+            disarm();
             Thread.yield();
         } else {
-            LockSupport.parkNanos(sleepNs);
+            park(sleepNs);
         }
     }
 
-    private void idleOnSocket(final boolean hasWorked, final long quietNs) {
+    private void sleepOnProxy(final boolean hasWorked, final long quietNs) {
         if (quietNs < YIELD_NS && grantSignal == null && maySpin() && !callerSleep.isPreferred()) {
             Thread.yield();
         } else if (hasWorked || !relay.isShared()) {
@@ -238,24 +278,6 @@ public final class LoopIdle {
         } else {
             LockSupport.parkNanos(Math.min(quietNs / SLEEP_DIVISOR, SLEEP_MAX_NS));
         }
-    }
-
-    /** Sleeps in proportion to the length of a burst, so that a short one is not delayed. False if there is none. */
-    private boolean standBy(final long nowNs) {
-        final long sleepNs = Math.min((burstPolledNs - burstStartNs) / SLEEP_DIVISOR, STANDBY_MAX_NS);
-        if (sleepNs >= STANDBY_MIN_NS && nowNs - burstPolledNs < BURST_GAP_NS) {
-            disarm();
-            isStandingBy = true;
-            LockSupport.parkNanos(sleepNs);
-            return true;
-        }
-        if (!isStandingBy) {
-            return false;
-        }
-        // The duty cycle that follows finds the writes that did not wake this thread.
-        isStandingBy = false;
-        activeNs = nowNs;
-        return true;
     }
 
     /** A duty cycle must come between arming and sleeping, so the first call only arms. */

@@ -93,11 +93,6 @@ public final class Reachability implements Task {
     }
 
     @Override
-    public boolean isResting() {
-        return true;
-    }
-
-    @Override
     public boolean isDone() {
         return loop.isClosed() && observers.isEmpty();
     }
@@ -109,9 +104,9 @@ public final class Reachability implements Task {
     }
 
     @Override
-    public void onClientGone(final String reason) {
+    public void onClientGone(final LossReason reason) {
         if (!loop.isClosed() && !isOutageReported && loop.hasConnected()) {
-            report(null, Level.WARNING, "Reconnecting to Fencegate, because " + reason + ":");
+            report(null, Level.WARNING, "Reconnecting to Fencegate, because " + reason.clause() + ":");
         }
     }
 }

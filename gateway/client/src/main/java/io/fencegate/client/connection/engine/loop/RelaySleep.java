@@ -63,7 +63,12 @@ final class RelaySleep {
      *
      * @param isBrief whether the loop has to watch something that wakes nobody
      */
-    void plan(final List<Task> tasks, final LoopLocks locks, final boolean hasWorked, final boolean isBrief) {
+    void plan(
+            final List<Task> tasks,
+            final LoopLocks locks,
+            final Activity activity,
+            final boolean hasWorked,
+            final boolean isBrief) {
         final long nowNs = System.nanoTime();
         isShared = loop.idle().takeCallerPolled() || loop.callers().isAnyPolling();
         quietCycles = hasWorked || isShared ? 0 : Math.min(quietCycles + 1, QUIET_CYCLES_MIN);
@@ -73,7 +78,7 @@ final class RelaySleep {
             eventNs = nowNs;
             quietCycles = 0;
         }
-        if (loop.isReconnecting() || loop.isDamaged()) {
+        if (!loop.hasClient()) {
             sleepNs = RECONNECTING_NS;
             return;
         }
@@ -82,12 +87,12 @@ final class RelaySleep {
         final SleepPlan plan = link.plan();
         for (int i = 0; i < tasks.size(); i++) {
             plan.wakeWithin(tasks.get(i).quietNs(nowNs));
-            if (!tasks.get(i).isResting()) {
-                plan.onCallerWaiting();
-            }
-            if (!tasks.get(i).awaitsOnlyGrants()) {
-                plan.onPending();
-            }
+        }
+        if (activity != Activity.RESTING) {
+            plan.onCallerWaiting();
+        }
+        if (activity == Activity.BUSY) {
+            plan.onPending();
         }
         planLeases(plan, nowNs);
         if (isBrief) {

@@ -7,12 +7,9 @@ public interface Task {
 
     boolean isDone();
 
-    /** Returns whether nobody is waiting for this task, so that the loop may sleep longer. */
-    boolean isResting();
-
-    /** Returns whether the loop may sleep until the sequencer grants a queued acquire, or for 10 ms. */
-    default boolean awaitsOnlyGrants() {
-        return isResting();
+    /** The default is that of a task for which no caller waits. */
+    default Activity activity() {
+        return Activity.RESTING;
     }
 
     /** Returns the time until this task's next timer, for a loop that sleeps on a socket. */
@@ -39,5 +36,5 @@ public interface Task {
     }
 
     /** The polling client is being closed or replaced: drop everything that came from it. */
-    void onClientGone(String reason);
+    void onClientGone(LossReason reason);
 }

@@ -54,13 +54,11 @@ public final class Timers implements Task {
     }
 
     @Override
-    public boolean isResting() {
-        return timers.isEmpty();
-    }
-
-    @Override
-    public boolean awaitsOnlyGrants() {
-        return timers.isEmpty() || timers.first().dueNs() - (System.nanoTime() - createdNs) > LoopIdle.SLEEP_MAX_NS;
+    public Activity activity() {
+        if (timers.isEmpty()) {
+            return Activity.RESTING;
+        }
+        return quietNs(System.nanoTime()) > LoopIdle.SLEEP_MAX_NS ? Activity.AWAITING_GRANT : Activity.BUSY;
     }
 
     @Override
@@ -74,5 +72,5 @@ public final class Timers implements Task {
     }
 
     @Override
-    public void onClientGone(final String reason) {}
+    public void onClientGone(final LossReason reason) {}
 }

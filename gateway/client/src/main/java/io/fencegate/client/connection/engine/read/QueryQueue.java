@@ -2,7 +2,9 @@ package io.fencegate.client.connection.engine.read;
 
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.engine.future.Futures;
+import io.fencegate.client.connection.engine.loop.Activity;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
+import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.connection.engine.loop.Task;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
@@ -94,8 +96,8 @@ final class QueryQueue<T> implements Task {
     }
 
     @Override
-    public boolean isResting() {
-        return queries.isEmpty();
+    public Activity activity() {
+        return queries.isEmpty() ? Activity.RESTING : Activity.BUSY;
     }
 
     @Override
@@ -110,7 +112,7 @@ final class QueryQueue<T> implements Task {
     }
 
     @Override
-    public void onClientGone(final String reason) {
+    public void onClientGone(final LossReason reason) {
         queries.forEach(query -> query.request = null);
     }
 
@@ -169,7 +171,7 @@ final class QueryQueue<T> implements Task {
             if (nowNs - progressNs > loop.timeoutNs()) {
                 throw loop.timedOut(server, name);
             }
-            if (loop.isReconnecting()) {
+            if (!loop.hasClient()) {
                 loop.checkFirstLogin();
                 return null;
             }

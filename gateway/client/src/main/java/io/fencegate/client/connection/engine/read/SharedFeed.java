@@ -1,7 +1,7 @@
 package io.fencegate.client.connection.engine.read;
 
 import io.fencegate.client.connection.engine.callback.Callbacks;
-import io.fencegate.client.connection.engine.loop.CallerPolling;
+import io.fencegate.client.connection.engine.loop.CallerWait;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.connection.engine.loop.Polled;
 import io.fencegate.client.fetch.CursorRequest;
@@ -27,6 +27,15 @@ public final class SharedFeed implements RecordFeed {
     /** While records come this often, the consumer's thread polls for the next one, which saves two hand-offs. */
     private static final long LINGER_NS = TimeUnit.MICROSECONDS.toNanos(300);
 
+    private enum State {
+        OPEN,
+
+        /** The consumer runs once more, to learn that. */
+        CONNECTION_CLOSED,
+
+        CLOSED
+    }
+
     private final ClientLoop loop;
     private final SharedReads owner;
     private final CursorRequest request;
@@ -45,8 +54,7 @@ public final class SharedFeed implements RecordFeed {
     private volatile LongSupplier handledCount;
     private Thread waiter;
     private boolean isScheduled;
-    private boolean isConnectionClosed;
-    private boolean isClosed;
+    private State state = State.OPEN;
 
     SharedFeed(final ClientLoop loop, final SharedReads owner, final CursorRequest request) {
         this.loop = loop;
@@ -93,7 +101,7 @@ public final class SharedFeed implements RecordFeed {
 
     @Override
     public RecordQueue take() {
-        if (!pollBriefly(CallerPolling.POLL_MAX_NS) || Thread.currentThread().isInterrupted()) {
+        if (!pollBriefly(CallerWait.POLL_MAX_NS) || Thread.currentThread().isInterrupted()) {
             await(this::isReady);
         }
         return poll();
@@ -148,7 +156,7 @@ public final class SharedFeed implements RecordFeed {
     }
 
     private boolean isReady() {
-        return cursor.records().hasNext() || cursor.isEnded() || isConnectionClosed || isClosed;
+        return cursor.records().hasNext() || cursor.isEnded() || state != State.OPEN;
     }
 
     private RecordQueue takeReady() {
@@ -162,10 +170,10 @@ public final class SharedFeed implements RecordFeed {
     }
 
     private void checkFailure() {
-        if (isConnectionClosed) {
+        if (state == State.CONNECTION_CLOSED) {
             throw loop.closedException();
         }
-        if (isClosed) {
+        if (state == State.CLOSED) {
             throw new IllegalStateException("The read is closed: resource=" + request.resource());
         }
         request.checkFailure();
@@ -198,7 +206,7 @@ public final class SharedFeed implements RecordFeed {
     @Override
     public void close() {
         loop.locked(() -> {
-            isClosed = true;
+            state = State.CLOSED;
             request.detach();
             owner.remove(this);
             return null;
@@ -210,7 +218,7 @@ public final class SharedFeed implements RecordFeed {
     }
 
     void onClosing() {
-        isConnectionClosed = true;
+        state = State.CONNECTION_CLOSED;
         onChange();
         if (!isScheduled && isDue()) {
             // No duty cycle is left to try again.
@@ -245,7 +253,7 @@ public final class SharedFeed implements RecordFeed {
     }
 
     private boolean isDue() {
-        return consumer != null && !isClosed && isReady();
+        return consumer != null && state != State.CLOSED && isReady();
     }
 
     private void deliver() {

@@ -2,7 +2,9 @@ package io.fencegate.client.connection.engine.read;
 
 import io.fencegate.client.connection.engine.callback.ClientLog;
 import io.fencegate.client.connection.engine.future.Futures;
+import io.fencegate.client.connection.engine.loop.Activity;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
+import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.connection.engine.loop.Task;
 import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.fetch.FetchLinks;
@@ -117,7 +119,7 @@ public final class SharedReads implements Task {
     }
 
     private void attach(final Consumer<FetchLinks> action) {
-        isDetached |= loop.isReconnecting() || loop.isDamaged();
+        isDetached |= !loop.hasClient();
         if (!isDetached) {
             action.accept(loop.client().fetchLinks());
         }
@@ -149,12 +151,12 @@ public final class SharedReads implements Task {
         if (isDeliveryOwed) {
             isDeliveryOwed = !feeds.stream().allMatch(SharedFeed::tryScheduleDelivery);
         }
-        if (isDetached && !loop.isReconnecting() && !(feeds.isEmpty() && listings.isEmpty())) {
+        if (isDetached && loop.hasClient() && activity() == Activity.BUSY) {
             final FetchLinks links = loop.client().fetchLinks();
             feeds.forEach(feed -> links.of(feed.request().resource()).add(feed.request()));
             listings.forEach(listing -> listing.pages.attach(links));
         }
-        isDetached &= loop.isReconnecting();
+        isDetached &= !loop.hasClient();
         for (int i = listings.size() - 1; i >= 0; i--) {
             if (listings.get(i).work(nowNs)) {
                 listings.remove(i).pages.detach();
@@ -170,18 +172,18 @@ public final class SharedReads implements Task {
     }
 
     @Override
-    public boolean isResting() {
-        return feeds.isEmpty() && listings.isEmpty();
+    public Activity activity() {
+        return feeds.isEmpty() && listings.isEmpty() ? Activity.RESTING : Activity.BUSY;
     }
 
     @Override
     public boolean isDone() {
-        return loop.isClosed() && isResting();
+        return loop.isClosed() && activity() == Activity.RESTING;
     }
 
     @Override
     public void onClosing() {
-        onClientGone(ClientLoop.CLOSED);
+        onClientGone(LossReason.CLOSED);
         feeds.forEach(SharedFeed::onClosing);
         feeds.clear();
         listings.forEach(listing -> listing.result.completeExceptionally(loop.closedException()));
@@ -189,7 +191,7 @@ public final class SharedReads implements Task {
     }
 
     @Override
-    public void onClientGone(final String reason) {
+    public void onClientGone(final LossReason reason) {
         isDetached = true;
         loop.idle().setSignal(null);
         feeds.forEach(feed -> feed.request().detach());

@@ -1,6 +1,7 @@
 package io.fencegate.client.connection.engine.read;
 
 import io.fencegate.client.connection.engine.loop.ClientLoop;
+import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.connection.engine.loop.Task;
 import io.fencegate.client.lease.LeaseWatch;
 import io.fencegate.client.lease.WatchListener;
@@ -33,16 +34,11 @@ final class WatchTask implements Task {
         if (isClosed && watch != null) {
             watch.close();
             watch = null;
-        } else if (!isClosed && !hasTried && !loop.isReconnecting()) {
+        } else if (!isClosed && !hasTried && loop.hasClient()) {
             hasTried = true;
             watch = loop.client().leaseCalls().hasRoomForWatch() ? loop.client().watch(prefix, listener) : null;
         }
         return false;
-    }
-
-    @Override
-    public boolean isResting() {
-        return true;
     }
 
     @Override
@@ -57,7 +53,7 @@ final class WatchTask implements Task {
     }
 
     @Override
-    public void onClientGone(final String reason) {
+    public void onClientGone(final LossReason reason) {
         watch = null;
         hasTried = false;
         listener.onGap();

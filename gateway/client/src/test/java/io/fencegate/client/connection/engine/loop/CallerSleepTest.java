@@ -62,7 +62,7 @@ class CallerSleepTest implements CallerSleep.Loop, ResponseWait {
 
     @Test
     void aSleeperLeavesAClientThatIsGoneAndOnlyThenReleasesItsWait() {
-        serve(() -> onOtherThread(() -> sleep.onClientGone(ClientLoop.CLOSED)));
+        serve(() -> onOtherThread(() -> sleep.onClientGone(LossReason.CLOSED)));
         assertEquals(List.of("cycle", "sleep", "wake", "release"), calls);
     }
 

@@ -3,6 +3,7 @@ package io.fencegate.client.connection.engine.read;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.fencegate.client.connection.engine.loop.Activity;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.connection.engine.loop.ClientSource;
 import io.fencegate.client.link.Server;
@@ -25,7 +26,7 @@ class QueryQueueTest {
         final Thread caller = new Thread(() -> queue.call("orders", client -> () -> null));
         caller.setUncaughtExceptionHandler((thread, closed) -> {});
         caller.start();
-        Await.until(() -> !loop.locked(queue::isResting));
+        Await.until(() -> loop.locked(queue::activity) == Activity.BUSY);
         queue.work(System.nanoTime());
 
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

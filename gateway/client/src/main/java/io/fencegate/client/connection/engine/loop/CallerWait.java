@@ -9,16 +9,36 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
 
 /**
- * Lets the application's threads poll for their own results, which saves two hand-offs through the background thread.
- * At most one thread for every two cores does so. It then also polls for the others, which yield at first
- * and then sleep. While responses are slow nobody spins or yields, and one caller uses the {@link CallerSleep}. Thread-safe.
+ * How the application's threads wait. A blocking call starts its request with the mutex, and then takes two steps.
+ *
+ * <ol>
+ *   <li>It runs duty cycles itself for a few milliseconds, in the {@link Mode} that applies. That saves two hand-offs
+ *       through the background thread.
+ *   <li>It blocks, and leaves the duty cycles to the background thread: on the request's future, or in {@link #until} if
+ *       there is none.
+ * </ol>
+ *
+ * <p>Thread-safe.
  */
-public final class CallerPolling {
+public final class CallerWait {
+    private enum Mode {
+        /** The JVM has too many connections for any caller to keep a core, so the first step is left out. */
+        DELEGATE,
+
+        /** At most one caller for every two cores polls, also for the others. Those yield, and may take its place. */
+        SPIN,
+
+        /** Responses are slow, so one caller sleeps on the sockets between its duty cycles. See {@link CallerSleep}. */
+        SLEEP
+    }
+
     /** The longest that a caller polls for its own result. */
     public static final long POLL_MAX_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -27,6 +47,10 @@ public final class CallerPolling {
 
     private static final long YIELD_MAX_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long YIELD_SUSPENSION_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long UNTIL_YIELD_NS = TimeUnit.MICROSECONDS.toNanos(400);
+    private static final long PAUSE_MIN_NS = TimeUnit.MICROSECONDS.toNanos(20);
+    private static final long PAUSE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int PAUSE_DIVISOR = 8;
     private static final int POLLERS_MAX = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
     /** A polling caller borrows one. In a ThreadLocal, it would pin the class loader to the application's threads. */
@@ -46,7 +70,12 @@ public final class CallerPolling {
     /** Callers sleep at once until then, because a server is slow or a yield has cost a time slice. */
     private volatile long yieldAgainNs = System.nanoTime();
 
-    CallerPolling(final ClientLoop loop, final LoopIdle idle, final Polled wholeCycle, final CallerSleep sleep) {
+    static {
+        // A class whose initialization meets a full heap stays unusable.
+        Mode.values();
+    }
+
+    CallerWait(final ClientLoop loop, final LoopIdle idle, final Polled wholeCycle, final CallerSleep sleep) {
         this.loop = loop;
         this.idle = idle;
         this.wholeCycle = wholeCycle;
@@ -101,39 +130,51 @@ public final class CallerPolling {
         return isDone.test(subject);
     }
 
+    /**
+     * Blocks until a condition holds or throws. It is tested without the mutex, at intervals that grow with the wait. An
+     * interrupt is ignored and preserved.
+     */
+    public static void until(final BooleanSupplier isOver) {
+        final long startNs = System.nanoTime();
+        while (!isOver.getAsBoolean()) {
+            final long waitedNs = System.nanoTime() - startNs;
+            if (waitedNs < UNTIL_YIELD_NS) {
+                Thread.yield();
+                continue;
+            }
+            final boolean wasInterrupted = Thread.interrupted();
+            LockSupport.parkNanos(Math.min(PAUSE_MIN_NS + waitedNs / PAUSE_DIVISOR, PAUSE_MAX_NS));
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
     private <T extends CompletableFuture<?>> void pollOrDelegate(
             final Polled source, final T result, final Predicate<T> shouldStop, final long maxNs) {
-        if (!idle.maySpin()) {
+        // Only a call that has to wait shows how slow the responses are.
+        final boolean isTimed = sleep.isPossible() && !shouldStop.test(result);
+        final Mode mode = !idle.maySpin() ? Mode.DELEGATE : isTimed && sleep.isPreferred() ? Mode.SLEEP : Mode.SPIN;
+        if (mode == Mode.DELEGATE) {
             idle.wake();
             return;
         }
         idle.onCallerPolled();
-        if (!tryServe(source, result, shouldStop, maxNs)) {
+        final long startNs = isTimed ? System.nanoTime() : 0;
+        final boolean hasPolled =
+                mode == Mode.SLEEP ? trySleep(result, shouldStop, maxNs) : trySpin(source, result, shouldStop, maxNs);
+        if (!hasPolled) {
             // Set first, so that either a poller sees it when it stops or this thread sees that none is left.
             hasSleepers.set(true);
             if (isAnyPolling()) {
                 return;
             }
+        } else if (isTimed) {
+            sleep.onCallEnded(System.nanoTime() - startNs);
         }
         if (!result.isDone()) {
             idle.wake();
         }
-    }
-
-    /** Spins or sleeps on the sockets, depending on how long calls take. Returns false if other callers do that. */
-    private <T> boolean tryServe(
-            final Polled source, final T subject, final Predicate<T> shouldStop, final long maxNs) {
-        if (!sleep.isPossible() || shouldStop.test(subject)) {
-            return trySpin(source, subject, shouldStop, maxNs);
-        }
-        final long startNs = System.nanoTime();
-        final boolean hasServed = sleep.isPreferred()
-                ? trySleep(subject, shouldStop, maxNs)
-                : trySpin(source, subject, shouldStop, maxNs);
-        if (hasServed) {
-            sleep.onCallEnded(System.nanoTime() - startNs);
-        }
-        return hasServed;
     }
 
     private <T> boolean trySpin(final Polled source, final T subject, final Predicate<T> shouldStop, final long maxNs) {
