@@ -547,10 +547,7 @@ public final class FencegateClient implements AutoCloseable {
     public RecordReplay replay(final ReplayRange range) {
         final GatewayLink gateway = gatewayLink(range.resource());
         final CallTimer timer = timer(() -> pollGateway() + pollLeases());
-        return new RecordReplay(
-                new RecordReplay.Place(
-                        gateway::aeronForReplay, gateway.address(), clientId(), config.times(), thread, timer),
-                range);
+        return new RecordReplay(fetches, gateway, timer, range);
     }
 
     /**

@@ -97,7 +97,7 @@ class HostChangeTest {
                 udpGateways().startsWith(client.gatewayLink("local").address().endpoint()));
         assertNotEquals(
                 config.aeronDirectoryName(),
-                client.gatewayLink("local").aeronForReplay().context().aeronDirectoryName());
+                client.gatewayLink("local").aeron().context().aeronDirectoryName());
         client.acquire("other", Duration.ofHours(1), Duration.ZERO);
     }
 

@@ -127,12 +127,12 @@ public final class CursorRequest extends LinkRequest {
     }
 
     @Override
-    void fail(final Verdict verdict) {
+    protected void fail(final Verdict verdict) {
         cursor.fail(verdict);
     }
 
     @Override
-    boolean isEnded() {
+    protected boolean isEnded() {
         return cursor.isEnded();
     }
 }

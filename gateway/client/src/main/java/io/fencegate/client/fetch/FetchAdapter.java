@@ -27,6 +27,12 @@ final class FetchAdapter implements FragmentHandler {
         /** The gateway refuses the connection, its login, or a request that it cannot decode. */
         void onRefused(Verdict verdict);
 
+        /** A replay is complete or refused. A gateway also refuses a connection for fetches with this message. */
+        void onEnded(Verdict verdict, long positionFirst);
+
+        /** Receives any other message, and returns false if it is unexpected or malformed. */
+        boolean onStreamed(MessageHeaderDecoder header, DirectBuffer buffer, int body, int bodyLength);
+
         void onUnreadable(String details);
     }
 
@@ -68,10 +74,8 @@ final class FetchAdapter implements FragmentHandler {
                         && onRefused(refused.wrap(buffer, body, block, header.version())
                                 .verdict());
             case ReplayEndedDecoder.TEMPLATE_ID ->
-                block >= ReplayEndedDecoder.BLOCK_LENGTH
-                        && onRefused(ended.wrap(buffer, body, block, header.version())
-                                .verdict());
-            default -> false;
+                block >= ReplayEndedDecoder.BLOCK_LENGTH && onEnded(ended.wrap(buffer, body, block, header.version()));
+            default -> listener.onStreamed(header, buffer, body, bodyLength);
         };
     }
 
@@ -120,6 +124,15 @@ final class FetchAdapter implements FragmentHandler {
             return false;
         }
         listener.onRefused(verdict);
+        return true;
+    }
+
+    private boolean onEnded(final ReplayEndedDecoder message) {
+        final Verdict verdict = Verdict.ofCode(message.verdict());
+        if (verdict == null || verdict.isSuccess() && verdict != Verdict.FOUND) {
+            return false;
+        }
+        listener.onEnded(verdict, message.positionFirst());
         return true;
     }
 }

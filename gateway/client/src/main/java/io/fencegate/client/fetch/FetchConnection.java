@@ -10,19 +10,18 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.FetchEncoder;
 import io.fencegate.codecs.wire.ListResourcesEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
+import io.fencegate.codecs.wire.ReplayEncoder;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One connection on the replay streams, for fetches and lists. A lost connection stays lost.
+ * One connection on the replay streams, for fetches and lists, or for one replay. A lost connection stays lost.
  *
  * <p>Used on the client's thread. It never blocks, and a fetch does not allocate.
  */
 final class FetchConnection implements AutoCloseable {
-    /** Two of the longest responses, at Aeron's default MTU. Each read has only one on its way. */
-    private static final int FRAGMENT_LIMIT = 100;
 
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -60,14 +59,14 @@ final class FetchConnection implements AutoCloseable {
     }
 
     /** Receives responses, and returns the number of fragments. */
-    int poll() {
+    int poll(final int fragmentLimit) {
         if (requests == null && !isLost()) {
             requests = streams.takeRequests();
         }
         if (requests == null || isLost()) {
             return 0;
         }
-        final int fragments = streams.poll(FRAGMENT_LIMIT);
+        final int fragments = streams.poll(fragmentLimit);
         if (fragments == 0 && streams.isEnded()) {
             lose("ended=responses");
         }
@@ -111,6 +110,12 @@ final class FetchConnection implements AutoCloseable {
                 .putPrefix(prefix, 0, prefix.length)
                 .putAfter(after, 0, after.length)
                 .encodedLength();
+    }
+
+    void encodeStream(final StreamRequest stream) {
+        final ReplayEncoder replay = new ReplayEncoder().wrapAndApplyHeader(request, 0, header);
+        stream.encode(replay);
+        bodyLength = replay.encodedLength();
     }
 
     /** Offers the request that was encoded last, and returns whether it was sent. */

@@ -18,6 +18,7 @@ import io.fencegate.client.session.RetryTimer;
 import io.fencegate.client.session.leader.LeaderSearch;
 import io.fencegate.client.session.leader.SilenceTimer;
 import io.fencegate.client.session.reader.FetchCursor;
+import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
@@ -28,11 +29,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * Carries all of a client's reads, follows and listings to one gateway over one connection. It connects at first use,
- * reconnects with backoff for as long as it has requests, and follows the leader of a replicated gateway.
+ * reconnects with backoff for as long as it has requests, and follows the leader of a replicated gateway. A
+ * replay runs in the same way, as the only request of another link.
  *
  * <p>Used on the client's thread. Nothing blocks, and the cost of a poll does not grow with the number of idle follows.
  */
@@ -41,13 +44,16 @@ public final class FetchLink implements AutoCloseable {
     private static final long RETRY_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** Two of the longest responses, at Aeron's default MTU. Each read has only one on its way. */
+    private static final int FRAGMENT_LIMIT = 100;
+
     private final Set<LinkRequest> requests = new LinkedHashSet<>();
     private final Queue<LinkRequest> due = new ArrayDeque<>();
     private final Queue<LinkRequest> delayed = new ArrayDeque<>();
     private final Long2ObjectHashMap<LinkRequest> inFlight = new Long2ObjectHashMap<>();
     private final PatientClock clock = new PatientClock(System.nanoTime());
     private final SilenceTimer silence = new SilenceTimer();
-    private final Responses listener = new Responses();
+    private final Responses listener;
     private final Supplier<Aeron> driver;
     private final ClientThread thread;
     private final ResponseSignal signal;
@@ -79,13 +85,16 @@ public final class FetchLink implements AutoCloseable {
     /** Until the first response only one request is sent, because the gateway may demand a login. */
     private boolean isEstablished;
 
+    /** {@code stream} is the only request of the link, or null for a link that reads and listings share. */
     FetchLink(
             final GatewayPlace gateway,
             final GatewayLink.Settings settings,
             final Supplier<Aeron> driver,
             final ClientThread thread,
-            final ResponseSignal signal) {
+            final ResponseSignal signal,
+            final StreamRequest stream) {
         final CallTimes times = settings.times();
+        this.listener = stream == null ? new Responses() : new StreamResponses(stream);
         this.driver = driver;
         this.thread = thread;
         this.signal = signal;
@@ -94,6 +103,13 @@ public final class FetchLink implements AutoCloseable {
         backoff = times.newBackoff(bound -> ThreadLocalRandom.current().nextLong(bound + 1));
         timeout = times.newRetryTimer();
         finder = LeaderFinder.ifReplicated(driver, gateway, settings.clientId(), "", times);
+    }
+
+    /** Starts a stream on a new link to the same gateway, which the caller polls and closes. */
+    FetchLink open(final StreamRequest stream) {
+        final FetchLink link = new FetchLink(gateway, settings, driver, thread, signal, stream);
+        link.add(stream);
+        return link;
     }
 
     /** Starts or continues a request. It leaves the link when it ends or is detached. */
@@ -137,6 +153,16 @@ public final class FetchLink implements AutoCloseable {
 
     /** Runs a duty cycle, and returns the work count. */
     public int poll() {
+        return poll(FRAGMENT_LIMIT);
+    }
+
+    /** Only receives, and at most one fragment, so that the reader of a stream can stop after any record. */
+    public int receiveOne() {
+        return connection == null ? 0 : connection.poll(1);
+    }
+
+    /** Like {@link #poll()}, for at most this many fragments. */
+    public int poll(final int fragmentLimit) {
         final GatewayPlace current = gateway.current();
         if (current != gateway) {
             moveTo(current);
@@ -145,7 +171,7 @@ public final class FetchLink implements AutoCloseable {
             return requests.isEmpty() ? 0 : reconnect();
         }
         final int sent = send();
-        final int fragments = connection.poll();
+        final int fragments = connection.poll(fragmentLimit);
         // On a slow link, one response can take longer than an attempt.
         isTimeoutStale |= isEstablished && fragments > 0;
         nowNs = clock.advance(System.nanoTime());
@@ -288,6 +314,7 @@ public final class FetchLink implements AutoCloseable {
         lossReason = connection.lossReason();
         connection.close();
         connection = null;
+        listener.onDropped();
         backoff.onFailure(nowNs);
         restartRequests();
         if (requests.isEmpty()) {
@@ -314,6 +341,31 @@ public final class FetchLink implements AutoCloseable {
             remove(request);
             request.onProgress();
         }
+    }
+
+    void onStreamAccepted() {
+        take(correlationId);
+    }
+
+    void lose(final String reason) {
+        connection.lose(reason);
+    }
+
+    boolean mayPassElsewhere(final Verdict refusal) {
+        return refusal == Verdict.RECOVERING && finder != null || gateway.toleratesRefusal(refusal);
+    }
+
+    /** Returns the request to which a response belongs, or null. */
+    private LinkRequest take(final long id) {
+        final LinkRequest request = inFlight.remove(id);
+        if (request != null) {
+            immediateCount -= request.isLongPoll ? 0 : 1;
+            isEstablished = true;
+            isTimeoutStale = true;
+            timeout.onAnswered();
+            responses++;
+        }
+        return request;
     }
 
     /** Returns the time since the last response. Those to follows at their tails do not count, as they never end. */
@@ -351,7 +403,7 @@ public final class FetchLink implements AutoCloseable {
     }
 
     /** Routes each response to its request. */
-    private final class Responses implements FetchAdapter.Listener {
+    private class Responses implements FetchAdapter.Listener {
         @Override
         public void onFetched(final FetchedMessage message) {
             if (!(take(message.correlationId()) instanceof CursorRequest request)) {
@@ -392,18 +444,6 @@ public final class FetchLink implements AutoCloseable {
             }
         }
 
-        private LinkRequest take(final long id) {
-            final LinkRequest request = inFlight.remove(id);
-            if (request != null) {
-                immediateCount -= request.isLongPoll ? 0 : 1;
-                isEstablished = true;
-                isTimeoutStale = true;
-                timeout.onAnswered();
-                responses++;
-            }
-            return request;
-        }
-
         private void afterResponse(final LinkRequest request, final boolean isServed, final Verdict verdict) {
             request.isRetrying = !isServed;
             if (isServed) {
@@ -432,8 +472,13 @@ public final class FetchLink implements AutoCloseable {
         public void onRefused(final Verdict verdict) {
             if (!isEstablished && connection.logsIn(verdict)) {
                 restartRequests();
-                return;
+            } else {
+                onEnded(verdict, 0);
             }
+        }
+
+        @Override
+        public void onEnded(final Verdict verdict, final long positionFirst) {
             connection.lose("verdict=" + verdict);
             if (LeaderSearch.isFinal(verdict) && !gateway.toleratesRefusal(verdict)) {
                 // A gateway of an earlier release cannot decode the requests.
@@ -444,6 +489,49 @@ public final class FetchLink implements AutoCloseable {
         @Override
         public void onUnreadable(final String details) {
             connection.lose("unreadable=response " + details);
+        }
+
+        @Override
+        public boolean onStreamed(
+                final MessageHeaderDecoder header, final DirectBuffer buffer, final int body, final int bodyLength) {
+            return false;
+        }
+
+        void onDropped() {
+            // Each response has already reset the backoff.
+        }
+    }
+
+    /** Passes all responses to the link's one request. */
+    private final class StreamResponses extends Responses {
+        private final StreamRequest stream;
+
+        StreamResponses(final StreamRequest stream) {
+            this.stream = stream;
+        }
+
+        @Override
+        public boolean onStreamed(
+                final MessageHeaderDecoder header, final DirectBuffer buffer, final int body, final int bodyLength) {
+            responses++;
+            return stream.onMessage(header, buffer, body, bodyLength);
+        }
+
+        @Override
+        public void onEnded(final Verdict verdict, final long positionFirst) {
+            stream.onEnded(verdict, positionFirst);
+        }
+
+        @Override
+        public void onUnreadable(final String details) {
+            stream.onUnreadable(details);
+        }
+
+        @Override
+        void onDropped() {
+            if (stream.onDropped()) {
+                backoff.onSuccess();
+            }
         }
     }
 }

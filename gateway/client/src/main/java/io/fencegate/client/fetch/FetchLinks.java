@@ -15,17 +15,7 @@ public final class FetchLinks implements AutoCloseable {
     private final ResponseSignal signal = new ResponseSignal();
     private final FetchLink[] links;
     private final ClientThread thread;
-
-    /** The channel in the settings lists the gateways of all partitions. */
-    public FetchLinks(final GatewayLink.Settings settings, final Supplier<Aeron> driver, final ClientThread thread) {
-        this(
-                GatewayPlace.partitions(settings.channel()).stream()
-                        .map(channel -> GatewayPlace.of(channel, settings.login()))
-                        .toList(),
-                settings,
-                driver,
-                thread);
-    }
+    private boolean isClosed;
 
     /** Creates the links to the gateways of all partitions. The channel in the settings is not used. */
     public FetchLinks(
@@ -35,13 +25,22 @@ public final class FetchLinks implements AutoCloseable {
             final ClientThread thread) {
         this.thread = thread;
         links = gateways.stream()
-                .map(gateway -> new FetchLink(gateway, settings, driver, thread, signal))
+                .map(gateway -> new FetchLink(gateway, settings, driver, thread, signal, null))
                 .toArray(FetchLink[]::new);
     }
 
     /** Returns the link to a resource's partition. */
     public FetchLink of(final String resource) {
         return links[Partition.indexOf(resource, links.length)];
+    }
+
+    /** Starts a stream on a link of its own, which the caller polls and closes. */
+    public FetchLink open(final String resource, final StreamRequest stream) {
+        return of(resource).open(stream);
+    }
+
+    public boolean isClosed() {
+        return isClosed;
     }
 
     int count() {
@@ -99,6 +98,7 @@ public final class FetchLinks implements AutoCloseable {
 
     @Override
     public void close() {
+        isClosed = true;
         try (signal) {
             CloseHelper.closeAll(links);
         }

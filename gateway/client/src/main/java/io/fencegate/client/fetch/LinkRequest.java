@@ -3,7 +3,7 @@ package io.fencegate.client.fetch;
 import io.fencegate.core.grant.Verdict;
 
 /**
- * A read or a listing that runs on a {@link FetchLink}, as a series of requests of which one at a time is in flight.
+ * A read, a replay or a listing that runs on a {@link FetchLink}, as a series of requests of which one at a time is in flight.
  * It outlives connections, and may be moved to another link.
  *
  * <p>Used on the client's thread.
@@ -44,7 +44,7 @@ public abstract class LinkRequest {
     }
 
     /** Returns the details for a timeout. */
-    final String outage() {
+    protected final String outage() {
         return link == null ? "" : link.outage();
     }
 
@@ -63,7 +63,7 @@ public abstract class LinkRequest {
     abstract void onConnectionLost();
 
     /** The gateway refuses the connection for good. */
-    abstract void fail(Verdict verdict);
+    protected abstract void fail(Verdict verdict);
 
-    abstract boolean isEnded();
+    protected abstract boolean isEnded();
 }

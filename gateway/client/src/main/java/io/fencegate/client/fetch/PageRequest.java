@@ -83,12 +83,12 @@ final class PageRequest extends LinkRequest {
     }
 
     @Override
-    void fail(final Verdict verdict) {
+    protected void fail(final Verdict verdict) {
         failure = verdict;
     }
 
     @Override
-    boolean isEnded() {
+    protected boolean isEnded() {
         return isComplete || failure != null;
     }
 }

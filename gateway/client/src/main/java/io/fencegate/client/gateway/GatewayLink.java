@@ -97,12 +97,6 @@ public final class GatewayLink implements AutoCloseable {
      */
     public record Settings(String channel, Login login, long clientId, String label, CallTimes times) {}
 
-    /** Creates a link that connects on first use. {@code timer} times the blocking calls to this gateway. */
-    public GatewayLink(
-            final Settings settings, final AeronLink link, final ClientThread thread, final CallTimer timer) {
-        this(settings, GatewayPlace.of(settings.channel(), settings.login()), link, thread, timer);
-    }
-
     /** Creates a link to an address. The channel in the settings then only appears in messages. */
     public GatewayLink(
             final Settings settings,
@@ -234,11 +228,8 @@ public final class GatewayLink implements AutoCloseable {
         return timer;
     }
 
-    /** Returns the Aeron client for a replay's own connection, or null while there is none. */
-    public Aeron aeronForReplay() {
-        if (isClosed) {
-            throw new IllegalStateException("The replay's client is closed. Start a new replay on an open client.");
-        }
+    /** Returns the Aeron client, or null while there is none. */
+    public Aeron aeron() {
         return link.get();
     }
 

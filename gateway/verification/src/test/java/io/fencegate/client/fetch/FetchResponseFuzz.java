@@ -5,9 +5,11 @@ import io.fencegate.client.session.reader.FetchCursor;
 import io.fencegate.client.session.reader.LogPosition;
 import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.codecs.FetchModes;
+import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
 import java.util.List;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -71,6 +73,17 @@ public final class FetchResponseFuzz {
         @Override
         public void onRefused(final Verdict verdict) {
             calls++;
+        }
+
+        @Override
+        public void onEnded(final Verdict verdict, final long positionFirst) {
+            calls++;
+        }
+
+        @Override
+        public boolean onStreamed(
+                final MessageHeaderDecoder header, final DirectBuffer buffer, final int body, final int bodyLength) {
+            return false;
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.fencegate.client.replay;
 
+import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.verification.fuzz.Listener;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -7,12 +8,17 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class ReplayResponseFuzz {
     private ReplayResponseFuzz() {}
 
-    /** Called by Jazzer. @param bytes any message */
+    /** Called by Jazzer with any message. {@code FetchResponseFuzz} covers its header, and the end of a replay. */
     public static void fuzzerTestOneInput(final byte[] bytes) {
+        final int bodyLength = bytes.length - MessageHeaderDecoder.ENCODED_LENGTH;
+        final UnsafeBuffer message = new UnsafeBuffer(bytes);
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(message, 0);
         final Listener listener = new Listener();
-        final ReplayResponseHandler answers = listener.as(ReplayResponseHandler.class);
-        new ReplayAdapter(answers, verdict -> answers.onEnded(verdict, 0))
-                .onFragment(new UnsafeBuffer(bytes), 0, bytes.length, null);
-        listener.mustHaveHeardOnce();
+        if (bodyLength >= 0
+                && header.blockLength() <= bodyLength
+                && new ReplayAdapter(listener.as(ReplayAdapter.Listener.class))
+                        .onMessage(header, message, MessageHeaderDecoder.ENCODED_LENGTH, bodyLength)) {
+            listener.mustHaveHeardOnce();
+        }
     }
 }
