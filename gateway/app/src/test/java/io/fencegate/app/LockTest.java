@@ -464,7 +464,7 @@ class LockTest {
     void aTimeToLiveShorterThanTheRoundTripIsToldBeforeItHurts() throws Exception {
         up.signal("STOP");
         try (Spawned command =
-                Spawned.start(directory, "acquire", "brief", "--ttl", "50ms", "--dir", system.toString())) {
+                Spawned.start(directory, "acquire", "short", "--ttl", "50ms", "--dir", system.toString())) {
             try {
                 command.awaitErr("waiting for the sequencer");
             } finally {

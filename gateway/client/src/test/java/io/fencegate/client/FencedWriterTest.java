@@ -18,6 +18,7 @@ import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.session.writer.StopReason;
 import io.fencegate.client.session.writer.WriterState;
+import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
@@ -25,7 +26,6 @@ import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -84,8 +84,8 @@ class FencedWriterTest {
     void writesAreNumberedAndTheLastOneIsRead() {
         final FencedWriter writer = client.open(grant(client, FIRST));
         assertEquals(0, writer.opened().lastToken());
-        assertEquals(new Receipt(1, Verdict.ACCEPTED, 1, 1), writer.write(bytes("one")));
-        assertEquals(new Receipt(2, Verdict.ACCEPTED, 1, 2), writer.write(bytes("two")));
+        assertEquals(new Receipt(1, Verdict.ACCEPTED, 1, 1, WireLimits.NO_OFFSET), writer.write(bytes("one")));
+        assertEquals(new Receipt(2, Verdict.ACCEPTED, 1, 2, WireLimits.NO_OFFSET), writer.write(bytes("two")));
         final LastRecord last = successor.read("orders");
         assertArrayEquals(bytes("two"), last.payload());
         assertEquals(
@@ -112,14 +112,6 @@ class FencedWriterTest {
             assertTrue(gateway.opens.get() > opens);
         }
         assertEquals(2, writer.write(bytes("two")).sequence());
-    }
-
-    @Test
-    void equalityIgnoresTheOffset() {
-        final byte[] payload = bytes("one");
-        assertEquals(
-                Set.of(new Receipt(1, Verdict.ACCEPTED, 2, 3), new LastRecord("orders", 1, 2, 3, 4, payload)),
-                Set.of(new Receipt(1, Verdict.ACCEPTED, 2, 3, 9), new LastRecord("orders", 1, 2, 3, 4, payload, 9)));
     }
 
     @Test
@@ -182,7 +174,7 @@ class FencedWriterTest {
             gateway.pauseSessions(true);
             client.keep(new Lease(grant(client, FIRST), 0, System.nanoTime()), told);
 
-            assertEquals(new Receipt(1, Verdict.ACCEPTED, 1, 1), writer.write(bytes("one")));
+            assertEquals(new Receipt(1, Verdict.ACCEPTED, 1, 1, WireLimits.NO_OFFSET), writer.write(bytes("one")));
             assertEquals(List.of(FencedWriter.BACK_PRESSURED), offered);
             assertEquals(0, writer.pending());
             assertEquals(1, gateway.records());
@@ -210,7 +202,7 @@ class FencedWriterTest {
         final FencedWriter writer = client.open(grant(client, FIRST));
         writer.write(bytes("one"));
         gateway.writeAnswersToSwallow.set(1);
-        assertEquals(new Receipt(2, Verdict.DUPLICATE, 1, 2), writer.write(bytes("two")));
+        assertEquals(new Receipt(2, Verdict.DUPLICATE, 1, 2, WireLimits.NO_OFFSET), writer.write(bytes("two")));
         assertEquals(3, writer.write(bytes("three")).sequence());
         assertEquals(3, gateway.records());
     }
@@ -230,7 +222,7 @@ class FencedWriterTest {
         final FencedWriter writer = client.open(grant(client, FIRST));
         writer.write(bytes("one"));
         gateway.endSessions();
-        assertEquals(new Receipt(2, Verdict.ACCEPTED, 2, 2), writer.write(bytes("two")));
+        assertEquals(new Receipt(2, Verdict.ACCEPTED, 2, 2, WireLimits.NO_OFFSET), writer.write(bytes("two")));
         assertEquals(WriterState.OPEN, writer.state());
     }
 

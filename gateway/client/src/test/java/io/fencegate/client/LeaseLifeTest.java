@@ -41,6 +41,7 @@ import io.fencegate.codecs.wire.ReleaseDecoder;
 import io.fencegate.codecs.wire.RenewDecoder;
 import io.fencegate.codecs.wire.UnwatchDecoder;
 import io.fencegate.codecs.wire.WatchDecoder;
+import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
@@ -265,7 +266,9 @@ class LeaseLifeTest {
     @Test
     void anOperatorDescribesAndRevokes() {
         sequencer.script.add(List.of(described(OTHER)));
-        assertEquals(new LeaseState("orders", OTHER_CLIENT, OTHER, 20_000, 10_000, 2), client.describe("orders"));
+        assertEquals(
+                new LeaseState("orders", OTHER_CLIENT, OTHER, 20_000, 10_000, 2, HolderIdentity.UNKNOWN),
+                client.describe("orders"));
         sequencer.script.add(List.of(described(OTHER)));
         sequencer.script.add(List.of(revoked()));
         final Revocation revocation = client.revoke("orders");

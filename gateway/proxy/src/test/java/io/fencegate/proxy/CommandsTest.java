@@ -58,12 +58,18 @@ class CommandsTest extends ProxyFixture {
         assertEquals(
                 "['resource' 'a' 'token' '7' 'clientId' '00000000000000ff' 'ttlMs' :500 'remainingMs' :40 'waiters' :2"
                         + " 'label' '' 'principal' '']",
-                run("FG.HOLDER a", "holder a", new InspectedLease(new LeaseState("a", 255, 7, 500, 40, 2), -1)));
+                run(
+                        "FG.HOLDER a",
+                        "holder a",
+                        new InspectedLease(new LeaseState("a", 255, 7, 500, 40, 2, HolderIdentity.UNKNOWN), -1)));
     }
 
     @Test
     void showsAgesWaitersAndFreeSlots() throws IOException {
-        assertTrue(run("FG.HOLDER a", "holder a", new InspectedLease(new LeaseState("a", 255, 7, 500, 40, 2), 9))
+        assertTrue(run(
+                        "FG.HOLDER a",
+                        "holder a",
+                        new InspectedLease(new LeaseState("a", 255, 7, 500, 40, 2, HolderIdentity.UNKNOWN), 9))
                 .endsWith(" 'ageMs' :9]"));
         final WaiterInfo waiter = new WaiterInfo(255, new HolderIdentity("web:1", new Principal("app")), 3, false);
         assertEquals(

@@ -81,7 +81,7 @@ class ClientErrorsTest {
 
     @Test
     void anUnansweredBatchIsNotReportedAsPartlyWritten() {
-        final WriteUnansweredException timeout = new WriteUnansweredException("orders", 1, 2, 4, null);
+        final WriteUnansweredException timeout = new WriteUnansweredException("orders", 1, 2, 4, "", null);
         final CommandException ofWrites = ClientErrors.of(timeout, Path.of("."));
         final CommandException ofBatch = ClientErrors.ofBatch(timeout);
         assertTrue(ofWrites.getMessage().contains("some or all"), ofWrites.getMessage());

@@ -205,15 +205,6 @@ public class FencedLock implements Lock {
         return this;
     }
 
-    /**
-     * Does nothing: a wait that ends while a server is unreachable always throws.
-     *
-     * @return this lock
-     */
-    public FencedLock throwOnOutage() {
-        return this;
-    }
-
     /** {@return the lock's name, which is also the resource that its holder writes to} */
     public String name() {
         return name;

@@ -27,15 +27,6 @@ public final class LeaseLostException extends LeaseRefusedException {
      * Creates the exception.
      *
      * @param loss how the lease ended
-     */
-    public LeaseLostException(final LeaseLoss loss) {
-        this(loss, HolderIdentity.UNKNOWN);
-    }
-
-    /**
-     * Creates the exception with the current holder's identity.
-     *
-     * @param loss how the lease ended
      * @param identity the current holder's label and principal
      */
     public LeaseLostException(final LeaseLoss loss, final HolderIdentity identity) {

@@ -18,7 +18,7 @@ public class LeaseRefusedException extends FencegateException {
     /** The current holder's token. */
     private final long currentToken;
 
-    /** The current holder's label; null if an earlier release serialized this exception. */
+    /** The current holder's label. */
     private final String label;
 
     /** The name of the current holder's principal. */
@@ -86,6 +86,6 @@ public class LeaseRefusedException extends FencegateException {
 
     /** {@return the current holder's label and principal, or {@link HolderIdentity#UNKNOWN}} */
     public HolderIdentity identity() {
-        return label == null ? HolderIdentity.UNKNOWN : new HolderIdentity(label, new Principal(principal));
+        return new HolderIdentity(label, new Principal(principal));
     }
 }

@@ -22,38 +22,7 @@ public final class WriteUnansweredException extends NotReachableException {
     private final long sequenceLast;
 
     /**
-     * Creates the exception for one write.
-     *
-     * @param resource the resource name
-     * @param token the fencing token
-     * @param sequence the write's sequence under its token, starting at 1
-     * @param cause the last transport error, or null
-     */
-    public WriteUnansweredException(
-            final String resource, final long token, final long sequence, final Throwable cause) {
-        this(resource, token, sequence, sequence, cause);
-    }
-
-    /**
-     * Creates the exception for several writes.
-     *
-     * @param resource the resource name
-     * @param token the fencing token
-     * @param sequence the first sequence without a response
-     * @param sequenceLast the last sequence without a response
-     * @param cause the last transport error, or null
-     */
-    public WriteUnansweredException(
-            final String resource,
-            final long token,
-            final long sequence,
-            final long sequenceLast,
-            final Throwable cause) {
-        this(resource, token, sequence, sequenceLast, "", cause);
-    }
-
-    /**
-     * Creates the exception with further details.
+     * Creates the exception.
      *
      * @param resource the resource name
      * @param token the fencing token
@@ -97,21 +66,7 @@ public final class WriteUnansweredException extends NotReachableException {
     }
 
     /**
-     * Creates the exception for a write under a {@code HeldLock}, which retries the write itself.
-     *
-     * @param resource the resource name
-     * @param token the fencing token
-     * @param sequence the write's sequence under its token, starting at 1
-     * @param extraDetails appended to the details, such as the state of a replicated gateway's members
-     * @return the exception
-     */
-    public static WriteUnansweredException ofHeldLock(
-            final String resource, final long token, final long sequence, final String extraDetails) {
-        return ofHeldLock(resource, token, sequence, sequence, extraDetails);
-    }
-
-    /**
-     * Creates the exception for a batch under a {@code HeldLock}, which retries the batch itself.
+     * Creates the exception for a write or a batch under a {@code HeldLock}, which retries it itself.
      *
      * @param resource the resource name
      * @param token the fencing token

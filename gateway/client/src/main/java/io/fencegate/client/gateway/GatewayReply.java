@@ -15,10 +15,6 @@ import io.fencegate.core.grant.Verdict;
  * @param offset the record's offset, or -1 if it is unknown
  */
 public record GatewayReply(Verdict verdict, RecordPlace record, int payloadCrc, byte[] payload, long offset) {
-    /** Creates a reply without an offset. */
-    public GatewayReply(final Verdict verdict, final RecordPlace record, final int payloadCrc, final byte[] payload) {
-        this(verdict, record, payloadCrc, payload, WireLimits.NO_OFFSET);
-    }
 
     /**
      * A record's identity and position.
@@ -31,7 +27,7 @@ public record GatewayReply(Verdict verdict, RecordPlace record, int payloadCrc, 
     public record RecordPlace(long token, long sequence, long generation, long position) {}
 
     static GatewayReply refused(final Verdict verdict) {
-        return new GatewayReply(verdict, null, 0, null);
+        return new GatewayReply(verdict, null, 0, null, WireLimits.NO_OFFSET);
     }
 
     static GatewayReply found(final RecordPlace record, final long offset, final int payloadCrc, final byte[] payload) {

@@ -60,7 +60,6 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private long responsesWhenOverdue = -1;
     private boolean isIdentifyDue;
     private boolean isUseOffsetsDue = true;
-    private GatewayReply reply;
     private Verdict refusal;
     private String lossReason = "";
     private boolean hasAskedForRuns;
@@ -290,7 +289,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     /** Starts a read that may overlap others. Unless the session is lost first, a poll passes on its response. */
     public boolean tryStartRead(final String resource, final Consumer<GatewayReply> onReply) {
         if (reads == null) {
-            reads = new ReadPipeline(name -> offerRead(name) ? readId : 0);
+            reads = new ReadPipeline(this::offerRead);
         }
         return reads.tryStart(resource, onReply);
     }
@@ -300,9 +299,14 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return reads != null && !reads.isEmpty();
     }
 
-    /** Sends a read, whose response appears in {@link #reply()}. */
-    public boolean offerRead(final String resource) {
-        return hasCapacity() && onReadOffered(publisher.read(correlationId + 1, resource));
+    /** Returns the read's correlation ID, or 0 if nothing was sent. */
+    private long offerRead(final String resource) {
+        if (!hasCapacity() || !onOffered(publisher.read(correlationId + 1, resource))) {
+            return 0;
+        }
+        pending++;
+        readId = ++correlationId;
+        return readId;
     }
 
     /** Notifies the gateway, as soon as there is room, that a closed writer's fence is no longer in use. */
@@ -339,17 +343,6 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             closes.remove();
         }
         return closes.isEmpty();
-    }
-
-    private boolean onReadOffered(final long position) {
-        if (!onOffered(position)) {
-            return false;
-        }
-        pending++;
-        reply = null;
-        correlationId++;
-        readId = correlationId;
-        return true;
     }
 
     /** Returns whether a request may be sent now. It first sends the delayed writes, which nothing may overtake. */
@@ -410,11 +403,6 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     /** Returns whether nothing has arrived since a response became overdue. */
     boolean isOverdue() {
         return responsesWhenOverdue == responses();
-    }
-
-    /** {@return the response to the last read, or null until it arrives} */
-    public GatewayReply reply() {
-        return reply;
     }
 
     /** Stays the same after the session is lost. The writers get another port in their next duty cycle. */
@@ -660,9 +648,8 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         }
 
         private void onReadReply(final long id, final GatewayReply received) {
-            final boolean isDelivered = reads != null && reads.onReply(id, received);
-            if (!isDelivered && id == readId) {
-                reply = received;
+            if (reads != null) {
+                reads.onReply(id, received);
             }
         }
 

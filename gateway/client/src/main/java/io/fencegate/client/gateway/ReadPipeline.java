@@ -45,13 +45,12 @@ final class ReadPipeline {
         return count;
     }
 
-    /** Returns false if the response belongs to none of these reads. */
-    boolean onReply(final long id, final GatewayReply reply) {
+    /** Ignores a response that belongs to none of these reads. */
+    void onReply(final long id, final GatewayReply reply) {
         final Read read = inFlight.remove(id);
         if (read != null) {
             read.onReply().accept(reply);
         }
-        return read != null;
     }
 
     boolean isEmpty() {

@@ -1,6 +1,5 @@
 package io.fencegate.client.lease;
 
-import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.link.AeronLink;
@@ -14,12 +13,10 @@ import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.HeldLease;
 import io.fencegate.client.session.lease.LeaseCommand;
-import io.fencegate.client.session.lease.LeaseLoss;
 import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.client.session.lease.WatchSession;
 import io.fencegate.core.grant.Grant;
-import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,41 +53,7 @@ public final class LeaseCalls implements AutoCloseable {
             ClientThread thread,
             long chance,
             Consumer<Grant> renewed,
-            String label) {
-        /**
-         * Creates the settings of a client without a label.
-         *
-         * @param clientId the holder's client ID
-         * @param ingressEndpoints the sequencer nodes
-         * @param egressChannel the response channel
-         * @param login the credentials
-         * @param thread detects concurrent use
-         * @param chance the random seed of request IDs and jitter
-         * @param renewed receives each renewed grant, whose seal may have changed
-         */
-        public Place(
-                final long clientId,
-                final String ingressEndpoints,
-                final String egressChannel,
-                final Login login,
-                final ClientThread thread,
-                final long chance,
-                final Consumer<Grant> renewed) {
-            this(clientId, ingressEndpoints, egressChannel, login, thread, chance, renewed, "");
-        }
-    }
-
-    /**
-     * Creates an instance that connects on first use.
-     *
-     * @param context the sequencer's address and the caller's identity
-     * @param times the timeouts
-     * @param link the media driver connection
-     * @param timer the timer of blocking calls
-     */
-    public LeaseCalls(final Place context, final CallTimes times, final AeronLink link, final CallTimer timer) {
-        this(context, times, link, timer, false);
-    }
+            String label) {}
 
     /**
      * Creates an instance that connects on first use.
@@ -190,17 +153,6 @@ public final class LeaseCalls implements AutoCloseable {
     }
 
     /**
-     * Gives up a lease, which the sequencer ends after a delay.
-     *
-     * @param grant the lease's grant
-     * @param delayMs up to 24 h
-     */
-    public void releaseLater(final Grant grant, final long delayMs) {
-        final LeaseResponse response = handles.call(LeaseCommand.release(handles.nextRequestId(), grant, delayMs));
-        Refusals.check(grant, response, LeaseVerdict.RELEASED);
-    }
-
-    /**
      * Starts a release.
      *
      * @param grant the lease's grant
@@ -259,11 +211,8 @@ public final class LeaseCalls implements AutoCloseable {
      */
     public LeaseState describe(final String resource) {
         Refusals.checkName(resource);
-        final LeaseResponse response = handles.call(LeaseCommand.describe(clientId, handles.nextRequestId(), resource));
-        if (response.verdict() != null) {
-            throw Refusals.of(resource, 0, response);
-        }
-        return response.state();
+        return query(resource, requestId -> LeaseCommand.describe(clientId, requestId, resource))
+                .state();
     }
 
     /**
@@ -280,12 +229,7 @@ public final class LeaseCalls implements AutoCloseable {
         final long token = held.token();
         final LeaseResponse response =
                 handles.call(LeaseCommand.revoke(clientId, handles.nextRequestId(), resource, token));
-        if (response.verdict() == LeaseVerdict.LEASE_LOST) {
-            final LeaseEnd end = response.end();
-            throw new LeaseLostException(
-                    new LeaseLoss(resource, token, end, response.token(), response.holder()),
-                    response.holderIdentity());
-        }
+
         if (response.verdict() != LeaseVerdict.REVOKED) {
             throw Refusals.of(resource, token, response);
         }
@@ -307,11 +251,9 @@ public final class LeaseCalls implements AutoCloseable {
         final List<HeldLease> leases = new ArrayList<>();
         String last = "";
         while (last != null) {
+            final String after = last;
             final LeaseResponse response =
-                    handles.call(LeaseCommand.list(clientId, handles.nextRequestId(), prefix, last));
-            if (response.verdict() != null) {
-                throw Refusals.of(prefix, 0, response);
-            }
+                    query(prefix, requestId -> LeaseCommand.list(clientId, requestId, prefix, after));
             leases.addAll(response.page());
             last = response.pageLast();
         }
@@ -360,6 +302,15 @@ public final class LeaseCalls implements AutoCloseable {
 
     LeaseResponse call(final LongFunction<LeaseCommand> command) {
         return handles.call(command.apply(handles.nextRequestId()));
+    }
+
+    /** Sends a command about a name or prefix, which may be empty, and throws if it is refused. */
+    LeaseResponse query(final String name, final LongFunction<LeaseCommand> command) {
+        final LeaseResponse response = call(command);
+        if (response.verdict() != null) {
+            throw Refusals.of(name, 0, response);
+        }
+        return response;
     }
 
     /** {@return the healer} */

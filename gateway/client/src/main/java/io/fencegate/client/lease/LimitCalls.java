@@ -1,10 +1,7 @@
 package io.fencegate.client.lease;
 
-import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.lease.LeaseCommand;
-import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.client.session.lease.SequencerLimits;
-import java.util.function.LongFunction;
 
 /**
  * Blocking calls that read and change the limits of the sequencer's lease table, and its grant delay.
@@ -29,7 +26,7 @@ public final class LimitCalls {
      * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public SequencerLimits now() {
-        return call(requestId -> LeaseCommand.describeLimits(clientId, requestId))
+        return calls.query("", requestId -> LeaseCommand.describeLimits(clientId, requestId))
                 .limits();
     }
 
@@ -44,7 +41,7 @@ public final class LimitCalls {
      * @throws io.fencegate.client.error.NotReachableException if the call times out; the change may have been applied
      */
     public SequencerLimits change(final SequencerLimits wanted) {
-        return call(requestId -> LeaseCommand.changeLimits(clientId, requestId, wanted))
+        return calls.query("", requestId -> LeaseCommand.changeLimits(clientId, requestId, wanted))
                 .limits();
     }
 
@@ -60,16 +57,8 @@ public final class LimitCalls {
      * @throws io.fencegate.client.error.NotReachableException if the call times out; the change may have been applied
      */
     public long setGrantDelayMs(final long remainingMs) {
-        return call(requestId -> LeaseCommand.setGrantDelay(clientId, requestId, remainingMs))
+        return calls.query("", requestId -> LeaseCommand.setGrantDelay(clientId, requestId, remainingMs))
                 .state()
                 .remainingMs();
-    }
-
-    private LeaseResponse call(final LongFunction<LeaseCommand> command) {
-        final LeaseResponse response = calls.call(command);
-        if (response.verdict() != null) {
-            throw Refusals.of("", 0, response);
-        }
-        return response;
     }
 }

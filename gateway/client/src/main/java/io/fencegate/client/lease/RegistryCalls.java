@@ -1,8 +1,6 @@
 package io.fencegate.client.lease;
 
-import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.lease.LeaseCommand;
-import io.fencegate.client.session.lease.LeaseResponse;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalEntry;
@@ -10,7 +8,6 @@ import io.fencegate.core.registry.RegistryPage;
 import io.fencegate.core.registry.Standing;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongFunction;
 
 /**
  * Internal: blocking calls for the sequencer's registry of journals. They throw what {@link LimitCalls} throws. The
@@ -33,7 +30,8 @@ public final class RegistryCalls {
         long revision = 0;
         while (true) {
             final int from = entries.size();
-            final RegistryPage page = call(requestId -> LeaseCommand.describeJournals(clientId, requestId, from))
+            final RegistryPage page = calls.query(
+                            "", requestId -> LeaseCommand.describeJournals(clientId, requestId, from))
                     .journals();
             if (from > 0 && page.revision() != revision) {
                 entries.clear();
@@ -54,7 +52,7 @@ public final class RegistryCalls {
      * @return the outcome, which may be a refusal
      */
     public RegistryPage change(final JournalChange change) {
-        return call(requestId -> LeaseCommand.changeJournals(clientId, requestId, change))
+        return calls.query("", requestId -> LeaseCommand.changeJournals(clientId, requestId, change))
                 .journals();
     }
 
@@ -68,15 +66,7 @@ public final class RegistryCalls {
      * @return what the sequencer knows after the request, whose outcome may be a refusal
      */
     public Standing checkIn(final CheckIn request, final long mac) {
-        return call(requestId -> LeaseCommand.checkIn(clientId, requestId, request, mac))
+        return calls.query("", requestId -> LeaseCommand.checkIn(clientId, requestId, request, mac))
                 .standing();
-    }
-
-    private LeaseResponse call(final LongFunction<LeaseCommand> command) {
-        final LeaseResponse response = calls.call(command);
-        if (response.verdict() != null) {
-            throw Refusals.of("", 0, response);
-        }
-        return response;
     }
 }

@@ -3,7 +3,6 @@ package io.fencegate.client.lease;
 import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.Grant;
 import java.util.HexFormat;
-import java.util.Objects;
 
 /**
  * The result of revoking a lease.
@@ -13,32 +12,9 @@ import java.util.Objects;
  * @param grant a new grant without a lease; open it at the gateway to fence the old holder immediately
  * @param revokedToken the revoked lease's token
  * @param revokedHolder the client ID of its holder
- * @param identity that holder's label and principal, if known; {@code equals} ignores it
+ * @param identity that holder's label and principal, if known
  */
 public record Revocation(Grant grant, long revokedToken, long revokedHolder, HolderIdentity identity) {
-    /**
-     * Creates a value whose holder has no known identity.
-     *
-     * @param grant a new grant without a lease; open it at the gateway to fence the old holder immediately
-     * @param revokedToken the revoked lease's token
-     * @param revokedHolder the client ID of its holder
-     */
-    public Revocation(final Grant grant, final long revokedToken, final long revokedHolder) {
-        this(grant, revokedToken, revokedHolder, HolderIdentity.UNKNOWN);
-    }
-
-    @Override
-    public boolean equals(final Object other) {
-        return other instanceof Revocation that
-                && Objects.equals(grant, that.grant)
-                && revokedToken == that.revokedToken
-                && revokedHolder == that.revokedHolder;
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(grant, revokedToken, revokedHolder);
-    }
 
     @Override
     public String toString() {

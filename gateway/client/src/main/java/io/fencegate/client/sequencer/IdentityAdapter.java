@@ -3,7 +3,6 @@ package io.fencegate.client.sequencer;
 import io.fencegate.codecs.wire.HolderIdentityDecoder;
 import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.access.Principal;
-import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** Keeps the valid {@code HolderIdentity} messages that precede a response. Used on the client's thread. */
@@ -13,17 +12,13 @@ final class IdentityAdapter {
 
     private final HolderIdentityDecoder decoder = new HolderIdentityDecoder();
     private final Long2ObjectHashMap<HolderIdentity> byHolder = new Long2ObjectHashMap<>();
-    private final NameBounds bounds;
 
-    IdentityAdapter(final NameBounds bounds) {
-        this.bounds = bounds;
-    }
-
-    void onIdentity(final DirectBuffer body, final int blockLength, final int version) {
-        if (blockLength < HolderIdentityDecoder.BLOCK_LENGTH || !bounds.hasWholeNames(body, blockLength, 2)) {
+    void onIdentity(final EgressMessage message) {
+        if (message.blockLength() < HolderIdentityDecoder.BLOCK_LENGTH || !message.hasWholeNames(2)) {
             return;
         }
-        decoder.wrap(body, 0, blockLength, version);
+        decoder.wrap(message.body(), 0, message.blockLength(), message.version());
+
         final String label = decoder.label();
         final String principal = decoder.principal();
         final boolean isValid = HolderIdentity.isLabel(label) && (principal.isEmpty() || Principal.isName(principal));

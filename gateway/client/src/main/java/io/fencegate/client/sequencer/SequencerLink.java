@@ -19,6 +19,7 @@ import io.fencegate.client.session.engine.LeaseMachine;
 import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.SequencerTransport;
+import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.login.LoginPlace;
 import java.util.Objects;
@@ -246,7 +247,7 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
                         : machine.grant().token();
                 yield Refusals.of(machine.resource(), token, machine.response());
             }
-            case LOST -> new LeaseLostException(machine.loss());
+            case LOST -> new LeaseLostException(machine.loss(), HolderIdentity.UNKNOWN);
             case CANCELLED -> new WaitCancelledException(machine.resource());
             case TIMED_OUT -> unreachable(machine.timedOutKind(), machine.resource(), true);
             default -> null;

@@ -125,7 +125,7 @@ class WriteRunSessionTest {
         write(1, 1);
         write(1, 600);
         write(1, 1);
-        session.offerRead("r");
+        session.tryStartRead("r", reply -> {});
         write(1, 1);
         session.allowDelay(false);
         write(1, 1);

@@ -37,6 +37,7 @@ import io.fencegate.codecs.wire.WaitCancelledEncoder;
 import io.fencegate.codecs.wire.WaitersEncoder;
 import io.fencegate.codecs.wire.WatchingEncoder;
 import io.fencegate.core.access.AccessRule;
+import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseEventKind;
@@ -142,7 +143,11 @@ class EgressAdapterTest {
         }
         adapter.onMessage(buffer, 0, length);
         assertTrue(answer.isFinal());
-        assertEquals(List.of(new HeldLease("a", 1, 2, 3, 4), new HeldLease("bcd", 5, 6, 7, 8)), answer.page());
+        assertEquals(
+                List.of(
+                        new HeldLease("a", 1, 2, 3, 4, HolderIdentity.UNKNOWN),
+                        new HeldLease("bcd", 5, 6, 7, 8, HolderIdentity.UNKNOWN)),
+                answer.page());
     }
 
     @Test
@@ -259,7 +264,9 @@ class EgressAdapterTest {
         }
         adapter.onMessage(buffer, 0, length);
         assertEquals(WatchNews.EVENT, watch.news());
-        assertEquals(new LeaseEvent(6, LeaseEventKind.RENEWED, "orders", 1, 2, 3), watch.takeEvent());
+        assertEquals(
+                new LeaseEvent(6, LeaseEventKind.RENEWED, "orders", 1, 2, 3, HolderIdentity.UNKNOWN),
+                watch.takeEvent());
         adapter.onMessage(buffer, 0, encodeEvent((short) 200));
         assertEquals(WatchNews.NONE, watch.news());
     }

@@ -40,17 +40,6 @@ public final class HealSession {
     private LeaseLoss loss;
 
     /**
-     * Creates a heal that keeps the grant's client ID, and has not sent anything yet.
-     *
-     * @param grant the grant that the gateway refused
-     * @param fence the fence that refused it, with its proof
-     * @param requestIds the source of the commands' request IDs
-     */
-    public HealSession(final Grant grant, final Fence fence, final RequestIds requestIds) {
-        this(grant, grant.clientId(), fence, requestIds);
-    }
-
-    /**
      * Creates a heal that has not sent anything yet.
      *
      * @param grant the grant that the gateway refused

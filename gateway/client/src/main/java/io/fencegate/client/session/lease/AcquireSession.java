@@ -181,11 +181,6 @@ public final class AcquireSession {
         return state.compareTo(State.GRANTED) >= 0;
     }
 
-    /** {@return whether the acquire may still be in the sequencer's queue} */
-    public boolean mayWait() {
-        return !isDone() && acquire.mayBeQueued();
-    }
-
     /** {@return the current acquire command} */
     public LeaseCommand acquire() {
         return acquire;

@@ -495,13 +495,8 @@ public final class WriterSession {
         }
     }
 
-    /** Handles {@code Opened}, the response of a gateway without offsets. */
-    public void onOpened(final long correlationId, final Opened found) {
-        onOpened(correlationId, found, NO_OFFSETS);
-    }
-
     /**
-     * Handles {@code OpenedWithOffsets}: settles the writes in flight, or stops if the gateway contradicts itself.
+     * Handles {@code Opened} and {@code OpenedWithOffsets}: settles the writes in flight, or stops if the gateway contradicts itself.
      *
      * @param offsetBase the resource's next offset minus {@code found.sequenceLast()}, or {@link #NO_OFFSETS}
      */

@@ -13,6 +13,7 @@ import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseLoss;
 import io.fencegate.client.session.lease.LeaseSession;
 import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
@@ -31,7 +32,7 @@ class HealSessionTest {
     private static final Grant GRANT = new Grant("orders", TOKEN, CLIENT, 20_000, 5);
     private static final Fence PROVEN = new Fence(FENCE, OTHER, 99);
 
-    private HealSession heal = new HealSession(GRANT, PROVEN, new RequestIds(40));
+    private HealSession heal = new HealSession(GRANT, GRANT.clientId(), PROVEN, new RequestIds(40));
 
     @Test
     void theHolderShowsTheProofReleasesAndAcquiresAgain() {
@@ -120,7 +121,7 @@ class HealSessionTest {
 
     @Test
     void aFenceAtTheOwnTokenNeedsNoProof() {
-        heal = new HealSession(GRANT, new Fence(TOKEN, OTHER, 0), new RequestIds(40));
+        heal = new HealSession(GRANT, GRANT.clientId(), new Fence(TOKEN, OTHER, 0), new RequestIds(40));
         raising().answer().onRefused(LeaseVerdict.BAD_SEAL, 0, 0, LeaseEnd.UNKNOWN);
 
         assertCommand(heal.next(), CommandKind.RELEASE, TOKEN);
@@ -166,7 +167,7 @@ class HealSessionTest {
     }
 
     private void begin() {
-        heal = new HealSession(GRANT, PROVEN, new RequestIds(40));
+        heal = new HealSession(GRANT, GRANT.clientId(), PROVEN, new RequestIds(40));
     }
 
     private LeaseCommand raising() {
@@ -185,7 +186,7 @@ class HealSessionTest {
     }
 
     private static LeaseState held(final long holder, final long token) {
-        return new LeaseState("orders", holder, token, 20_000, 10_000, 0);
+        return new LeaseState("orders", holder, token, 20_000, 10_000, 0, HolderIdentity.UNKNOWN);
     }
 
     private static void timeOut(final LeaseCommand command) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.session.CallTimes;
+import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseEventKind;
 import io.fencegate.core.grant.LeaseVerdict;
@@ -28,7 +29,7 @@ class WatchSessionTest {
     }
 
     private void event(final long revision) {
-        watch.onEvent(new LeaseEvent(revision, LeaseEventKind.GRANTED, "orders/1", 3, 4, 5));
+        watch.onEvent(new LeaseEvent(revision, LeaseEventKind.GRANTED, "orders/1", 3, 4, 5, HolderIdentity.UNKNOWN));
     }
 
     private String told() {

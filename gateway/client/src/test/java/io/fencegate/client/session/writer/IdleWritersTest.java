@@ -101,7 +101,7 @@ class IdleWritersTest {
 
     private void completeOpen(final WriterSession writer) {
         advance(0);
-        writer.onOpened(port.openId, new Opened(3, writer.grant().token(), 0, 0, 0, 0, 0, 0));
+        writer.onOpened(port.openId, new Opened(3, writer.grant().token(), 0, 0, 0, 0, 0, 0), WriterSession.NO_OFFSETS);
         advance(0);
     }
 

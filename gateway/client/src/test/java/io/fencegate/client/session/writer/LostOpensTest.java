@@ -94,7 +94,7 @@ class LostOpensTest {
         final WriterSession next = newWriter("orders");
         writers.add(next, nowNs);
         next.work(nowNs, port);
-        next.onOpened(port.openId, new Opened(3, TOKEN, 0, 0, 0, 0, 0, 0));
+        next.onOpened(port.openId, new Opened(3, TOKEN, 0, 0, 0, 0, 0, 0), WriterSession.NO_OFFSETS);
         next.offer(port, new UnsafeBuffer(new byte[1]), 0, 1);
         next.work(nowNs, port);
         next.onRefused(1, Verdict.NOT_OWNER, TOKEN, CLIENT, 0);
@@ -112,7 +112,7 @@ class LostOpensTest {
 
     private void open() {
         work();
-        writer.onOpened(port.openId, new Opened(3, TOKEN, 0, 0, 0, 0, 0, 0));
+        writer.onOpened(port.openId, new Opened(3, TOKEN, 0, 0, 0, 0, 0, 0), WriterSession.NO_OFFSETS);
     }
 
     private void loseSession() {

@@ -90,7 +90,7 @@ final class ModelGateway implements SessionPort {
         owner = session;
         final Opened opened = new Opened(
                 0, fence, sequenceLast, runningCrc, sequenceLast == 0 ? 0 : fence, sequenceLast, 1, records.size());
-        session.answers.add(() -> writer[0].onOpened(id, opened));
+        session.answers.add(() -> writer[0].onOpened(id, opened, WriterSession.NO_OFFSETS));
     }
 
     private void onWrite(final Session session, final long sequence, final int payloadCrc, final int payload) {

@@ -113,7 +113,7 @@ class WriterSessionTest {
         final WriterSession small =
                 new WriterSession(writer.grant(), new WriteWindow(8, 64), new CallTimes(2, 1, 1, 1), 1, bound -> 0);
         small.work(1, port);
-        small.onOpened(1, nothingUnderThisToken());
+        small.onOpened(1, nothingUnderThisToken(), WriterSession.NO_OFFSETS);
         assertEquals(1, small.offer(port, buffer, 0, 40));
         assertEquals(OfferCode.BACK_PRESSURED, small.offer(port, buffer, 0, 40));
         small.onAccepted(1, Verdict.ACCEPTED, 1, 1);
@@ -512,7 +512,7 @@ class WriterSessionTest {
     }
 
     private void opened(final Opened found) {
-        writer.onOpened(port.openId, found);
+        writer.onOpened(port.openId, found, WriterSession.NO_OFFSETS);
     }
 
     private long offer(final String text) {

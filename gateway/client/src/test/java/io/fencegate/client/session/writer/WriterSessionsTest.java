@@ -47,7 +47,7 @@ class WriterSessionsTest {
             writers.work(1, port);
         }
         assertEquals(Collections.nCopies(all.size(), "open"), port.takeSent());
-        busy.onOpened(firstOpenId, opened(busy));
+        busy.onOpened(firstOpenId, opened(busy), WriterSession.NO_OFFSETS);
         writers.work(1, port);
         assertEquals(List.of("1=a"), port.takeSent());
 
@@ -83,7 +83,7 @@ class WriterSessionsTest {
 
         port.isFull = false;
         writers.work(1, port);
-        waiting.onOpened(1, opened(waiting));
+        waiting.onOpened(1, opened(waiting), WriterSession.NO_OFFSETS);
         assertEquals(WriterState.OPEN, waiting.life().state());
     }
 
@@ -149,7 +149,7 @@ class WriterSessionsTest {
     private WriterSession open(final int serial) {
         final WriterSession writer = add(serial);
         writers.work(1, port);
-        writer.onOpened(port.openId, opened(writer));
+        writer.onOpened(port.openId, opened(writer), WriterSession.NO_OFFSETS);
         writers.work(1, port);
         return writer;
     }
