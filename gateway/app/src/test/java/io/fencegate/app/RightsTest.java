@@ -106,7 +106,7 @@ class RightsTest {
 
             // They keep trying for a while, because their login file may be about to change.
             old.awaitErr("retrying");
-            watcher.awaitErr("retrying");
+            watcher.awaitErr("WRONG_CREDENTIALS");
             assertEquals(0, write("renewed", "orders").exitCode());
             assertEquals("record", renewed.line());
             assertFalse(renewed.err().contains("retrying"), renewed.err());

@@ -75,6 +75,12 @@ public final class WatchCommand extends ClientCommand implements WatchListener {
                 if (!hasWatched && client.loginRefusal() != null) {
                     throw client.loginRefusal();
                 }
+                if (interruption == null && client.loginRefusal() != null) {
+                    // The login file may be about to change.
+                    interruption = Progress.start(
+                            terminal(),
+                            client.loginRefusal().refusal() + ": the sequencer refuses the login; retrying");
+                }
                 if (!hasWatched && deadlineNs - System.nanoTime() < 0) {
                     throw unreachable("unreachable=sequencer prefix=" + prefix.text());
                 }
