@@ -37,24 +37,56 @@ class RightsTest {
     private String gateway;
 
     @BeforeEach
-    void startUp() throws IOException {
+    void createSecret() {
         secret = directory.resolve("secret");
-        gateway = " --dir " + directory.resolve("data");
         succeed("server secret " + secret + " --client " + login("app"));
-        // Without a login of its own, up registers no journal, so a separate gateway can.
-        sequencer = readyLineOf(start("up --nodes 1 --set sequencer.operator=admin --set sequencer.credentials.file="
-                        + secret + " --set gateway.credentials.file=" + secret + " --set seal.key.file=" + secret
-                        + gateway))
-                .replaceFirst(".*sequencer\\.endpoints=(\\S+).*", "$1");
+    }
+
+    /** Without a login of its own, {@code up} registers no journal, so a separate gateway can. */
+    private Spawned up(final String name, final String options) throws IOException {
+        gateway = " --dir " + directory.resolve(name);
+        final Spawned up = start("up --nodes 1 --set sequencer.operator=admin --set sequencer.credentials.file="
+                + secret + " --set gateway.credentials.file=" + secret + " --set seal.key.file=" + secret + gateway
+                + options);
+        sequencer = readyLineOf(up).replaceFirst(".*sequencer\\.endpoints=(\\S+).*", "$1");
+        return up;
+    }
+
+    @Test
+    void applicationsKeepTheirAccessWhenTheLevelRisesOrAnEarlierBackupIsRestored() throws Exception {
+        final Path backups = directory.resolve("backups");
+        final Spawned held = up("data", " --set sequencer.feature.level=7");
+        credentials("allow shop --prefix a/ --client " + login("shop"));
+        access("allow app a/ watch");
+        awaitSuccess(() -> write("shop", "a/1"));
+        assertNotAllowed(run("read b/1" + as("shop")));
+        assertTrue(run("sequencer access allow app a/ read" + as("admin")).err().contains("feature level 8"));
+        succeed("backup " + directory.resolve("data") + " " + backups + " --credentials " + secret);
+        held.terminate();
+        held.awaitExit();
+
+        final Spawned raised = up("data", "");
+        awaitSuccess(() -> write("shop", "a/2"));
+        Await.slowlyUntil(() -> run("read b/1" + as("app")).err().contains("NOT_ALLOWED"), () -> "the level to rise");
+        assertEquals("record\n", succeed("read a/1" + as("app")));
+        assertNotAllowed(write("app", "a/3"));
+        raised.terminate();
+
+        up("rebuilt", "");
+        succeed("restore " + backups + " --rules-only" + as("admin"));
+        assertEquals(List.of("app a/ watch,read"), rulesOf("app"));
     }
 
     @Test
     void aGatewayBesideTheSequencerEnforcesEachChange() throws Exception {
+        up("data", "");
+
         assertEachChangeIsEnforced();
     }
 
     @Test
     void aSeparateGatewayWithALoginOfNoRightsEnforcesEachChange() throws Exception {
+        up("data", "");
         final String own = " --dir " + directory.resolve("gateway");
         final String driver = readyLineOf(start("driver" + own)).replaceFirst(".*client.aeron.directory=", "");
         readyLineOf(start("gateway --floor 0 --set seal.key.file=" + secret + " --set gateway.credentials.file="
@@ -92,6 +124,7 @@ class RightsTest {
 
     @Test
     void aRetiredSecretEndsItsSessionsAndNoOthers() throws Exception {
+        up("data", "");
         credentials("allow shop --client " + login("shop"));
         awaitSuccess(() -> write("shop", "orders"));
         succeed("credentials " + secret + " rotate shop --client " + login("renewed"));
@@ -110,13 +143,14 @@ class RightsTest {
             assertEquals(0, write("renewed", "orders").exitCode());
             assertEquals("record", renewed.line());
             assertFalse(renewed.err().contains("retrying"), renewed.err());
-            old.terminate();
+            old.signal("TERM");
             assertNull(old.line());
         }
     }
 
     @Test
     void aPrincipalThatIsAddedAgainHasNoneOfItsOldRules() throws Exception {
+        up("data", "");
         credentials("allow shop --prefix a/");
         access("allow shop b/ revoke");
         succeed("credentials " + secret + " remove shop");
@@ -124,23 +158,23 @@ class RightsTest {
         assertTrue(offline.exitCode() != 0 && offline.err().contains("rules must be deleted"), offline::toString);
 
         credentials("add shop");
-        assertEquals(List.of(), rulesOfShop());
+        assertEquals(List.of(), rulesOf("shop"));
 
         credentials("allow shop --prefix c/");
         succeed("credentials " + secret + " remove shop");
         credentials("allow shop --prefix d/");
         credentials("allow shop");
-        assertEquals(List.of("shop d/ acquire,watch"), rulesOfShop());
+        assertEquals(List.of("shop d/ acquire,watch"), rulesOf("shop"));
 
         credentials("remove shop");
-        assertEquals(List.of(), rulesOfShop());
+        assertEquals(List.of(), rulesOf("shop"));
         assertFalse(Files.readString(secret).contains("shop"));
     }
 
-    private List<String> rulesOfShop() {
+    private List<String> rulesOf(final String principal) {
         return succeed("sequencer access" + as("admin"))
                 .lines()
-                .filter(line -> line.startsWith("shop"))
+                .filter(line -> line.startsWith(principal + " "))
                 .map(line -> line.replaceAll(" +", " "))
                 .toList();
     }

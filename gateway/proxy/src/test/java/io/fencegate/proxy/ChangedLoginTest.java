@@ -54,18 +54,17 @@ class ChangedLoginTest {
     }
 
     @Test
-    void aTicketWorksWithBothSecretsAndARetiredOneClosesItsConnectionAtTheNextLogin() throws IOException {
+    void aTicketWorksWithBothSecretsAndARetiredOneClosesItsIdleConnection() throws IOException {
         final LoginVerifier both = VERIFIER.rotatingTo(NEW.getBytes(UTF_8));
         book = book.with(ALICE, both);
         try (RawClient older = logIn("alice", OLD);
                 RawClient newer = logIn("alice", NEW)) {
             final String ticket = older.call("FG.ACQUIRE", "orders", "600000").split("'")[1];
             assertEquals(":0", newer.call("FG.APPEND", ticket, "0", "a"));
+            assertEquals(":1", older.call("FG.APPEND", ticket, "1", "b"));
 
             book = book.with(ALICE, both.newest());
-            assertEquals(":1", older.call("FG.APPEND", ticket, "1", "b"));
-            // The first read needs another connection to the gateway.
-            older.send("FG.READ", "orders", "0").expectEnd();
+            older.expectEnd();
 
             assertTrue(newer.call("FG.RENEW", ticket).startsWith("[:"));
             assertEquals(":2", newer.call("FG.APPEND", ticket, "2", "c"));

@@ -87,6 +87,27 @@ class LoginAuthenticatorTest {
     }
 
     @Test
+    void theLogNamesTheSecretThatWasUsedOnceEveryMemberCanReadThat() {
+        final Principal alice = new Principal("alice");
+        final LoginVerifier rotating = BOOK.verifier(alice).rotatingTo("land".getBytes(StandardCharsets.US_ASCII));
+        final LoginAuthenticator authenticator =
+                authenticator(new LoginConfig(9, BOOK.with(alice, rotating), Principal.ANONYMOUS));
+        counters.logsSecretIds = true;
+        final String[] secrets = {"wonder", "land"};
+        for (int i = 0; i < secrets.length; i++) {
+            final Client client = new Client(i + 1, "alice");
+            client.connect(authenticator);
+            client.answer(authenticator, secrets[i]);
+
+            final long secretId = rotating.secretIds()[i];
+            assertEquals("let in: alice LF  LF " + HexFormat.of().toHexDigits(secretId), client.fate);
+            final SessionPrincipal logged = new SessionPrincipal(alice, Principal.ANONYMOUS, secretId);
+            assertEquals(logged, SessionPrincipal.decode(logged.encode()));
+            assertEquals(i == 1, BOOK.with(alice, rotating.newest()).accepts(alice, secretId));
+        }
+    }
+
+    @Test
     void theProofOfOneSessionIsWorthNothingInAnother() {
         final LoginAuthenticator authenticator = authenticator(new LoginConfig(9, BOOK, Principal.ANONYMOUS));
         final Client first = new Client(1, "alice");

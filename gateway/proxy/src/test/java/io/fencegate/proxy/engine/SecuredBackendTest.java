@@ -186,7 +186,7 @@ class SecuredBackendTest {
             next.caller().close();
             return failure != null && failure.verdict().equals("WRONG_CREDENTIALS");
         });
-        assertNull(carol.holder("still-logged-in").value());
+        Await.until(() -> carol.holder("logged-in-before").failure() != null);
         carol.caller().close();
         backends.runUntil(() -> backend.loginCount() == 0);
     }
