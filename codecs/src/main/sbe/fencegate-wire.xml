@@ -166,11 +166,13 @@
             <validValue name="REPORT">3</validValue>
             <validValue name="REPLACE">4</validValue>
         </enum>
-        <enum name="Right" encodingType="uint8" description="A right at the sequencer, as its bit in a mask">
+        <enum name="Right" encodingType="uint8" description="A right on a name prefix, as its bit in a mask">
             <validValue name="ACQUIRE">1</validValue>
             <validValue name="REVOKE">2</validValue>
             <validValue name="WATCH">4</validValue>
             <validValue name="OPERATE">8</validValue>
+            <validValue name="READ">16</validValue>
+            <validValue name="WRITE">32</validValue>
         </enum>
         <enum name="LeaseLimit" encodingType="uint8" description="A limit of the lease table">
             <validValue name="LEASES">1</validValue>
