@@ -33,6 +33,7 @@ import io.fencegate.cluster.membership.LogPositions;
 import io.fencegate.cluster.membership.Membership;
 import io.fencegate.cluster.membership.Origin;
 import io.fencegate.cluster.quorum.HandOver;
+import io.fencegate.transport.driver.DriverSealing;
 import io.fencegate.transport.idle.WakeIdleStrategy;
 import io.fencegate.transport.idle.WorkCountIdleStrategy;
 import io.fencegate.transport.net.PortPlaceholder;
@@ -514,6 +515,11 @@ public final class ClusterNode implements AutoCloseable {
         @Override
         public long errors() {
             return errors.count();
+        }
+
+        @Override
+        public long datagramsDropped() {
+            return DriverSealing.droppedCount(driver.context());
         }
 
         @Override

@@ -21,7 +21,9 @@ import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.transport.driver.DriverExecutor;
+import io.fencegate.transport.driver.DriverSealing;
 import io.fencegate.transport.driver.ErrorTexts;
+import io.fencegate.transport.driver.server.EpochStreams;
 import io.fencegate.transport.driver.server.LogFlowControl;
 import io.fencegate.transport.driver.server.MemberNameResolver;
 import io.fencegate.transport.driver.server.MemberSendEndpoint;
@@ -130,13 +132,21 @@ final class NodeContexts {
         }
         DriverExecutor.threadFactory(context, threadFactory(ClusterThread.LOOKUP));
         DriverExecutor.idleStrategy(context, new SleepingMillisIdleStrategy(1));
+        final MemberNameResolver names = new MemberNameResolver(
+                        hosts, config.self().host(), local, new HostAddresses(listener))
+                .withRoutes(new MemberRoutes(config));
+        DriverSealing.install(
+                context,
+                config.topology().sealing(),
+                streamId -> EpochStreams.isOf(streamId, config.topology().epoch()),
+                () -> names.othersAmong(
+                        config.current().stream().map(MemberAddress::host).toList()));
         return ValidatingReceiveEndpoint.install(ReservedPortBinder.install(context, local))
                 .aeronDirectoryName(aeronDirectory)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .threadingMode(ThreadingMode.SHARED)
-                .nameResolver(new MemberNameResolver(hosts, config.self().host(), local, new HostAddresses(listener))
-                        .withRoutes(new MemberRoutes(config)))
+                .nameResolver(names)
                 .timerIntervalNs(
                         SystemUtil.getDurationInNanos(Configuration.TIMER_INTERVAL_PROP_NAME, DRIVER_TIMER_INTERVAL_NS))
                 .termBufferSparseFile(true)

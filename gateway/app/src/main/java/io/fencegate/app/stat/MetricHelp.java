@@ -35,6 +35,9 @@ final class MetricHelp {
             entry("members", "Size of the cluster."),
             entry("membersHeard", "Cluster members that this node receives messages from, including itself."),
             entry("strangersHeard", "Membership messages from nodes outside this cluster."),
+            entry(
+                    "datagramsDropped",
+                    "Datagrams dropped as forged, changed, replayed, unsealed, or of an ended session."),
             entry("errors", "Errors since this node started, excluding warnings."));
 
     /** Of a gateway and of a media driver. */

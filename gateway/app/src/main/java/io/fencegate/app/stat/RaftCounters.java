@@ -10,18 +10,20 @@ import java.util.Map;
 
 /** Reads the counters that a sequencer node and a gateway member both have, under the same names. Stateless. */
 final class RaftCounters {
-    static final List<String> MONOTONIC = List.of("elections", "snapshotsFailed", "strangersHeard", "errors");
-    private static final Map<Integer, String> NUMBERS = Map.of(
-            AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID, "leadershipTerm",
-            AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID, "elections",
-            AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID, "positionCommitted",
-            MaintenanceCounters.SNAPSHOT_POSITION_TYPE_ID, "positionSnapshot",
-            MaintenanceCounters.SNAPSHOTS_FAILED_TYPE_ID, "snapshotsFailed",
-            MaintenanceCounters.LOG_START_TYPE_ID, "positionLogStart",
-            MaintenanceCounters.MEMBERS_TYPE_ID, "members",
-            MaintenanceCounters.ACTIVE_MEMBERS_TYPE_ID, "membersHeard",
-            MaintenanceCounters.FOREIGN_STATUSES_TYPE_ID, "strangersHeard",
-            MaintenanceCounters.ERRORS_TYPE_ID, "errors");
+    static final List<String> MONOTONIC =
+            List.of("elections", "snapshotsFailed", "strangersHeard", "datagramsDropped", "errors");
+    private static final Map<Integer, String> NUMBERS = Map.ofEntries(
+            Map.entry(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID, "leadershipTerm"),
+            Map.entry(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID, "elections"),
+            Map.entry(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID, "positionCommitted"),
+            Map.entry(MaintenanceCounters.SNAPSHOT_POSITION_TYPE_ID, "positionSnapshot"),
+            Map.entry(MaintenanceCounters.SNAPSHOTS_FAILED_TYPE_ID, "snapshotsFailed"),
+            Map.entry(MaintenanceCounters.LOG_START_TYPE_ID, "positionLogStart"),
+            Map.entry(MaintenanceCounters.MEMBERS_TYPE_ID, "members"),
+            Map.entry(MaintenanceCounters.ACTIVE_MEMBERS_TYPE_ID, "membersHeard"),
+            Map.entry(MaintenanceCounters.FOREIGN_STATUSES_TYPE_ID, "strangersHeard"),
+            Map.entry(MaintenanceCounters.DATAGRAMS_DROPPED_TYPE_ID, "datagramsDropped"),
+            Map.entry(MaintenanceCounters.ERRORS_TYPE_ID, "errors"));
 
     private RaftCounters() {}
 

@@ -3,6 +3,7 @@ package io.fencegate.client.sequencer;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.fencegate.client.link.AeronLink;
+import io.fencegate.transport.driver.StreamKinds;
 import io.fencegate.transport.wakeup.DoorbellAddress;
 import io.fencegate.transport.wakeup.DoorbellRinger;
 import io.fencegate.transport.wakeup.SequencerDirectory;
@@ -20,7 +21,7 @@ final class IpcRoute implements AutoCloseable {
     private static final String EGRESS_CHANNEL = "aeron:ipc?term-length=256k";
 
     /** Each session has a response stream of its own, with an ID above those of the node. */
-    private static final int EGRESS_STREAM_ID_MIN = 1 << 20;
+    private static final int EGRESS_STREAM_ID_MIN = StreamKinds.OWN_EGRESS_ID_MIN;
 
     private final AeronLink gatewayLink;
     private final String endpoints;

@@ -19,6 +19,7 @@ import io.fencegate.client.session.RetryTimer;
 import io.fencegate.codecs.wire.KeepAliveEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.core.login.LoginRefusal;
+import io.fencegate.transport.driver.DriverSealing;
 import io.fencegate.transport.driver.ErrorTexts;
 import io.fencegate.transport.driver.client.LeaderProbe;
 import io.fencegate.transport.wakeup.DriverAccess;
@@ -395,7 +396,7 @@ public final class SequencerConnection implements SequencerChannel, CommandSink,
                 .ingressChannel("aeron:udp?term-length=128k")
                 .ingressEndpoints(ingressEndpoints)
                 .egressChannel(responseChannel)
-                .egressStreamId(egressStreamId)
+                .egressStreamId(DriverSealing.egressStreamId(live.context().aeronDirectoryName(), egressStreamId))
                 .egressListener(egress);
         isIpc = ipc != null && ipcAttempts < IPC_ATTEMPTS_MAX && ipc.tryUse(context);
         ipcAttempts = isIpc ? ipcAttempts + 1 : 0;

@@ -247,7 +247,7 @@ public final class MaintenanceAgent implements Agent {
                 consensus == null ? null : new RaftState(extent.end(), localLog.lastTermId(), own.candidateTermId()));
         announcements.send(progress.announce(), nowMs);
         counters.publish(extent, snapshots.failures(), members.activeMembers(nowMs));
-        counters.publishErrors(control.errors(), exchange.refused() + foreignStatuses);
+        counters.publishErrors(control.errors(), exchange.refused() + foreignStatuses, control.datagramsDropped());
         if (consensus == null) {
             return join(nowMs, own);
         }

@@ -35,6 +35,9 @@ public final class MaintenanceCounters {
     /** The size of the cluster. */
     public static final int MEMBERS_TYPE_ID = 5226;
 
+    /** Datagrams that failed the checks of sealing. */
+    public static final int DATAGRAMS_DROPPED_TYPE_ID = 5293;
+
     /** The offset of the member ID in a key. */
     public static final int MEMBER_ID_OFFSET = 0;
 
@@ -51,6 +54,7 @@ public final class MaintenanceCounters {
     private final Counter activeMembers;
     private final Counter foreignStatuses;
     private final Counter errors;
+    private final Counter datagramsDropped;
 
     MaintenanceCounters(final Aeron aeron, final String role, final int memberId, final int members) {
         this.role = role;
@@ -63,6 +67,7 @@ public final class MaintenanceCounters {
         activeMembers = add(ACTIVE_MEMBERS_TYPE_ID, "members heard");
         foreignStatuses = add(FOREIGN_STATUSES_TYPE_ID, "strangers heard");
         errors = add(ERRORS_TYPE_ID, "errors");
+        datagramsDropped = add(DATAGRAMS_DROPPED_TYPE_ID, "datagrams dropped");
         add(MEMBERS_TYPE_ID, "members").setRelease(members);
     }
 
@@ -73,9 +78,10 @@ public final class MaintenanceCounters {
         activeMembers.setRelease(activeMemberCount);
     }
 
-    void publishErrors(final long errorCount, final long foreignStatusCount) {
+    void publishErrors(final long errorCount, final long foreignStatusCount, final long droppedCount) {
         errors.setRelease(errorCount);
         foreignStatuses.setRelease(foreignStatusCount);
+        datagramsDropped.setRelease(droppedCount);
     }
 
     boolean isPublished(final NodeState state) {

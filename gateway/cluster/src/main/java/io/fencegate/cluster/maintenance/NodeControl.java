@@ -26,6 +26,9 @@ public interface NodeControl {
     /** Returns the number of errors in the node's components since it started, excluding warnings. */
     long errors();
 
+    /** Returns the number of datagrams that have failed the checks of sealing. */
+    long datagramsDropped();
+
     /** Called on each maintenance tick, by default at least once a second. */
     void onTick();
 

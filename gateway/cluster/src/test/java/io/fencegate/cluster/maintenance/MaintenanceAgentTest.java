@@ -139,6 +139,11 @@ class MaintenanceAgentTest {
         }
 
         @Override
+        public long datagramsDropped() {
+            return 0;
+        }
+
+        @Override
         public long errors() {
             return 0;
         }

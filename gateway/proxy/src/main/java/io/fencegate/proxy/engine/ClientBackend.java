@@ -20,6 +20,7 @@ import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.proxy.metrics.ProxyCounters;
 import io.fencegate.proxy.sequencer.SharedSessions;
 import io.fencegate.proxy.upstream.Servers;
+import io.fencegate.transport.driver.DriverSealing;
 import io.fencegate.transport.wakeup.LocalDriver;
 import io.fencegate.transport.wakeup.SequencerDirectory;
 import java.util.HashSet;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -54,6 +56,7 @@ public final class ClientBackend implements Backend {
     private final Servers servers;
     private final SharedSessions sharedSessions;
     private final ClientConfig config;
+    private final LongSupplier datagramsDropped;
     private final HostTracker hosts;
     private Topology topology = Topology.UNKNOWN;
     private boolean isStarted;
@@ -61,6 +64,7 @@ public final class ClientBackend implements Backend {
 
     private ClientBackend(final ClientConfig config, final BackendLimits limits, final boolean isOnHost) {
         this.config = config;
+        datagramsDropped = DriverSealing.droppedCounter(config.aeronDirectoryName());
         hosts = FencegateClient.newHostTracker(config, HostTracker.PROXY_INTERVAL);
         if (isOnHost) {
             hosts.learnProxies();
@@ -197,6 +201,7 @@ public final class ClientBackend implements Backend {
         counters.set(ProxyCounter.APPEND_BYTES_MAX, context.limits.appendBytesMax());
         counters.set(ProxyCounter.READ_BYTES, context.reads.used());
         counters.set(ProxyCounter.READ_BYTES_MAX, context.limits.readBytesMax());
+        counters.set(ProxyCounter.DATAGRAMS_DROPPED, datagramsDropped.getAsLong());
     }
 
     Session ownSession() {

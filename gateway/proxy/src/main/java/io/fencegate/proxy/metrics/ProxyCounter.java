@@ -29,7 +29,8 @@ public enum ProxyCounter {
     READ_BYTES(true, "Memory of the reads and lists in progress."),
     READ_BYTES_MAX(true, "Limit on the memory of the reads and lists in progress."),
     JAVA_CLIENTS(true, "Java clients whose messages the proxy relays."),
-    JAVA_CLIENTS_MAX(true, "Maximum number of Java clients.");
+    JAVA_CLIENTS_MAX(true, "Maximum number of Java clients."),
+    DATAGRAMS_DROPPED(false, "Datagrams dropped as forged, changed, replayed, unsealed, or of an ended session.");
 
     private final boolean isGauge;
     private final String help;

@@ -32,7 +32,7 @@ final class BatchReader {
     /** A longer datagram ends the batch. It is part of a bulk transfer, which flow control limits. */
     static final int LENGTH_MAX = 2048;
 
-    private final UnsafeBuffer datagram = new UnsafeBuffer(new byte[LENGTH_MAX]);
+    private final UnsafeBuffer datagram = new UnsafeBuffer(ByteBuffer.allocateDirect(LENGTH_MAX));
     private final Function<ByteBuffer, InetSocketAddress> socket;
     private final IntPredicate frameTypes;
     private final Handler handler;
@@ -82,7 +82,7 @@ final class BatchReader {
             final InetSocketAddress next = socket.apply(buffer);
             if (next == null) {
                 wasEmpty = true;
-                buffer.clear().put(datagram.byteArray(), 0, length);
+                datagram.getBytes(0, buffer.clear(), length);
                 break;
             }
             handler.onDatagram(FrameDescriptor.frameType(datagram, 0), datagram, length, source);

@@ -7,6 +7,7 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.fencegate.transport.datagram.SealedSocket;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
@@ -163,7 +164,8 @@ public class BlockSendEndpoint extends LossTolerantSendEndpoint {
 
     /** The kernel splits at fixed offsets, so only the last datagram of a send can be shorter than the MTU. */
     private int segmentsEnd(final ByteBuffer buffer, final int start, final int firstEnd) {
-        final int countMax = Math.min(SEGMENTS_MAX, Configuration.MAX_UDP_PAYLOAD_LENGTH / mtuLength);
+        final int countMax =
+                Math.min(SEGMENTS_MAX, Configuration.MAX_UDP_PAYLOAD_LENGTH / (mtuLength + SealedSocket.OVERHEAD));
         int end = firstEnd;
         for (int count = 1; count < countMax && end < buffer.limit() && end - start == count * mtuLength; count++) {
             end = datagramEnd(buffer, end);
@@ -173,14 +175,14 @@ public class BlockSendEndpoint extends LossTolerantSendEndpoint {
 
     /** Pauses the offload if it does not work. The caller then sends the datagrams singly. */
     private int sendSegments(final ByteBuffer buffer, final InetSocketAddress address) {
-        if (sendDatagramChannel == null || !UdpOffload.trySegment(sendDatagramChannel, mtuLength)) {
+        if (!trySegment(mtuLength)) {
             pauseOffload();
             return 0;
         }
         try {
             return super.send(buffer, address);
         } finally {
-            UdpOffload.trySegment(sendDatagramChannel, 0);
+            trySegment(0);
         }
     }
 

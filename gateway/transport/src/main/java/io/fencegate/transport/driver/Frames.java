@@ -11,6 +11,12 @@ import org.agrona.collections.Hashing;
 
 /** Reads the headers of Aeron's frames in a buffer that is being sent, whatever the buffer's byte order. */
 public final class Frames {
+    /** Every frame from a receiver to a sender has its session ID and its stream ID at the same offsets, before this one. */
+    static final int CONTROL_IDS_END = 16;
+
+    private static final int CONTROL_SESSION_ID_OFFSET = 8;
+    private static final int CONTROL_STREAM_ID_OFFSET = 12;
+
     private Frames() {}
 
     /** Returns whether the buffer holds published frames, and not a heartbeat or a setup message. */
@@ -34,6 +40,16 @@ public final class Frames {
     /** Returns the key that the frames of a publication have. */
     public static long key(final NetworkPublication publication) {
         return Hashing.compoundKey(publication.streamId(), publication.sessionId());
+    }
+
+    /** Returns the stream ID of a frame from a receiver, such as a status message, at the buffer's start. */
+    public static int controlStreamId(final ByteBuffer buffer) {
+        return intAt(buffer, CONTROL_STREAM_ID_OFFSET);
+    }
+
+    /** Returns the key for the publication of such a frame. */
+    public static long controlKey(final ByteBuffer buffer) {
+        return Hashing.compoundKey(controlStreamId(buffer), intAt(buffer, CONTROL_SESSION_ID_OFFSET));
     }
 
     /** Returns a number that identifies the position of the buffer's first frame in its stream. */

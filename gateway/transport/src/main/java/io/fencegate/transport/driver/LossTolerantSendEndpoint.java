@@ -3,8 +3,10 @@ package io.fencegate.transport.driver;
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.fencegate.transport.datagram.SealedSocket;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -18,7 +20,8 @@ import org.agrona.concurrent.status.AtomicCounter;
 /**
  * A send endpoint that treats a network error, such as a missing route or a firewall's refusal, as packet loss. Aeron
  * treats a failed send like a full socket, and offers the frames again, so one unreachable follower would stop the log for
- * all. It also refuses to add a publication whose socket cannot be connected yet.
+ * all. It also refuses to add a publication whose socket cannot be connected yet. If the driver has a
+ * {@link DriverSealing}, every datagram passes a {@link SealedSender}.
  *
  * <p>It replaces the socket calls of {@code SendChannelEndpoint} and {@code ManualSndMultiDestination}. No upstream fix
  * is known.
@@ -31,6 +34,15 @@ abstract class LossTolerantSendEndpoint extends SendChannelEndpoint {
 
     /** Whether the channel has a feature that Fencegate does not use, and that only Aeron's own code supports. */
     private final boolean isLeftToAeron;
+
+    /** Null if the driver does not seal, or the socket is not open. */
+    private SealedSender sealed;
+
+    /** The length of the datagrams into which the buffer that is being sent is split, or 0. */
+    private int segmentLength;
+
+    /** The length at which the kernel splits now, which is greater for sealed datagrams. */
+    private int socketSegmentLength;
 
     private int firstDestination;
 
@@ -55,6 +67,48 @@ abstract class LossTolerantSendEndpoint extends SendChannelEndpoint {
         } finally {
             connectAddress = peer;
         }
+        final DriverSealing sealing = DriverSealing.of(context);
+        if (sealing != null) {
+            sealed = new SealedSender(sealing, udpChannel, sendDatagramChannel, this::sendDatagram);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (sealed != null) {
+            sealed.close();
+        }
+        super.close();
+    }
+
+    @Override
+    public void registerForSend(final NetworkPublication publication) {
+        super.registerForSend(publication);
+        if (sealed != null) {
+            sealed.add(publication);
+        }
+    }
+
+    @Override
+    public void unregisterForSend(final NetworkPublication publication) {
+        if (sealed != null) {
+            sealed.remove(publication);
+        }
+        super.unregisterForSend(publication);
+    }
+
+    /** Makes the kernel split each buffer into datagrams of this length, or not if it is 0. Returns whether it will. */
+    final boolean trySegment(final int length) {
+        final boolean isSet = sendDatagramChannel != null && trySegmentSocket(length);
+        segmentLength = isSet ? length : 0;
+        return isSet;
+    }
+
+    private boolean trySegmentSocket(final int length) {
+        if (length != socketSegmentLength && UdpOffload.trySegment(sendDatagramChannel, length)) {
+            socketSegmentLength = length;
+        }
+        return length == socketSegmentLength;
     }
 
     @Override
@@ -83,6 +137,10 @@ abstract class LossTolerantSendEndpoint extends SendChannelEndpoint {
      */
     @Override
     public int send(final ByteBuffer buffer, final InetSocketAddress address) {
+        if (isLeftToAeron && sealed != null && !sealed.isDirect(buffer)) {
+            // Only a direct client can have named such a channel.
+            return buffer.remaining();
+        }
         if (isLeftToAeron || sendDatagramChannel == null) {
             return address == null ? super.send(buffer) : super.send(buffer, address);
         }
@@ -111,6 +169,16 @@ abstract class LossTolerantSendEndpoint extends SendChannelEndpoint {
         if (peer.isUnresolved() || !failing.isEmpty() && failing.isPaused(peer, System.nanoTime())) {
             return true;
         }
+        final ByteBuffer datagrams = sealed == null ? buffer : sealed.seal(buffer, segmentLength, peer);
+        if (datagrams == null) {
+            return true;
+        }
+        final int overhead = datagrams == buffer ? 0 : SealedSocket.OVERHEAD;
+        return segmentLength > 0 && !trySegmentSocket(segmentLength + overhead) || sendDatagram(datagrams, peer);
+    }
+
+    /** Returns false if the socket is full. */
+    private boolean sendDatagram(final ByteBuffer buffer, final InetSocketAddress peer) {
         try {
             if (write(buffer, peer) == 0) {
                 return false;
@@ -138,9 +206,20 @@ abstract class LossTolerantSendEndpoint extends SendChannelEndpoint {
         return sendDatagramChannel.write(buffer);
     }
 
-    /** Drops what arrives before the socket is connected, because anybody could have sent it. */
+    /** Reads on after a handshake message or a dropped datagram, because null would report an empty socket. */
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
+        for (int count = 0; count < BatchReader.BATCH_MAX; count++) {
+            final InetSocketAddress source = read(buffer);
+            if (source == null || sealed == null || sealed.open(buffer, source)) {
+                return source;
+            }
+        }
+        return null;
+    }
+
+    /** Drops what arrives before the socket is connected, because anybody could have sent it. */
+    private InetSocketAddress read(final ByteBuffer buffer) {
         try {
             final InetSocketAddress source = receiveDatagramChannel.isOpen()
                     ? (InetSocketAddress) receiveDatagramChannel.receive(buffer.clear())

@@ -37,8 +37,10 @@ final class DatagramSplitter {
         if (buffer == part || partEnd(buffer, 0, length) == length) {
             return false;
         }
-        for (int start = 0; start < length; start += part.capacity()) {
+        for (int start = 0; start < length; ) {
+            // A sealed part comes back here with its content, and that moves the part's buffer.
             part.wrap(buffer, start, partEnd(buffer, start, length) - start);
+            start += part.capacity();
             if (endpoint.isValidFrame(part, part.capacity())) {
                 dispatch(source, transportIndex);
             }

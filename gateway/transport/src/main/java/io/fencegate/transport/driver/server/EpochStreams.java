@@ -17,6 +17,11 @@ public final class EpochStreams {
         return streamId + epoch % EPOCHS * STEP;
     }
 
+    /** Returns whether an ID is among those that an epoch may use. */
+    public static boolean isOf(final int streamId, final int epoch) {
+        return streamId / STEP == epoch % EPOCHS;
+    }
+
     /** Returns whether a stream is any epoch's counterpart of one of epoch 0. */
     public static boolean matches(final int streamId, final int ofFirstEpoch) {
         return streamId % STEP == ofFirstEpoch;

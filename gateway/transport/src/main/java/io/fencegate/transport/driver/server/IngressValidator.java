@@ -7,6 +7,7 @@ import io.aeron.cluster.codecs.ChallengeResponseDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.SessionConnectRequestDecoder;
 import io.aeron.logbuffer.FrameDescriptor;
+import java.util.function.IntPredicate;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -29,6 +30,13 @@ final class IngressValidator {
     private final SessionConnectRequestDecoder connect = new SessionConnectRequestDecoder();
     private final ChallengeResponseDecoder response = new ChallengeResponseDecoder();
     private final AdminRequestDecoder admin = new AdminRequestDecoder();
+
+    private final IntPredicate egressStreams;
+
+    /** {@code egressStreams} says on which streams the sender of the current message may ask for its responses. */
+    IngressValidator(final IntPredicate egressStreams) {
+        this.egressStreams = egressStreams;
+    }
 
     /**
      * Checks that a message contains all that its length fields claim.
@@ -75,6 +83,7 @@ final class IngressValidator {
             case SessionConnectRequestDecoder.TEMPLATE_ID:
                 connect.wrapAndApplyHeader(message, 0, header);
                 return isIpc(connect.limit() + SessionConnectRequestDecoder.responseChannelHeaderLength())
+                                || !egressStreams.test(connect.responseStreamId())
                                 || connect.skipResponseChannel() < 0
                                 || connect.skipEncodedCredentials() < 0
                                 || connect.skipClientInfo() < 0

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Lets a node's media driver resolve only the members' names, localhost and literal addresses, and never wait long for
@@ -75,6 +76,15 @@ public final class MemberNameResolver extends DefaultNameResolver {
     @Override
     public void onClose() {
         addresses.close();
+    }
+
+    /** Returns the addresses of some hosts, without this member's own. It may wait for a first lookup. */
+    public Set<InetAddress> othersAmong(final Collection<String> members) {
+        final InetAddress own = addresses.resolve(ownHost);
+        return members.stream()
+                .map(addresses::resolve)
+                .filter(address -> address != null && !address.equals(own) && !address.equals(bindAddress))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     Map<String, String> routes() {

@@ -4,19 +4,28 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ReceiveChannelEndpointSupplier;
+import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
+import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.fencegate.transport.datagram.Form;
 import io.fencegate.transport.driver.DataReader;
 import io.fencegate.transport.driver.DriverInternals;
+import io.fencegate.transport.driver.DriverSealing;
+import io.fencegate.transport.driver.Frames;
+import io.fencegate.transport.driver.SealedReceiver;
+import io.fencegate.transport.driver.StreamKinds;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -27,7 +36,8 @@ import org.agrona.concurrent.status.AtomicCounter;
  * with invalid term parameters. Aeron's driver trusts these lengths: one false value takes its conductor outside the
  * log buffer, which stalls the publications of all clients. Drops are added to the driver's counter of invalid packets.
  *
- * <p>It also drops datagrams for a client's stream that come from {@linkplain StreamSources another sender}.
+ * <p>It also drops datagrams for a client's stream that come from {@linkplain StreamSources another sender}. If
+ * the driver has a {@link DriverSealing}, every datagram passes a {@link SealedReceiver}.
  *
  * <p>Aeron still trusts its network: a forged sequence of valid but overlapping frames can mislead it.
  *
@@ -40,11 +50,18 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
 
     private static final int INVALID = -1;
 
-    private final IngressValidator ingress = new IngressValidator();
+    /** Aeron stops reporting to a destination that has been silent for this long. */
+    private static final long DESTINATION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final IngressValidator ingress = new IngressValidator(this::mayRespondOn);
     private final TermLengths termLengths = new TermLengths();
     private final StreamSources sources;
     private final DataReader reader;
     private final AtomicCounter dropped;
+
+    // Both are null if the driver does not seal.
+    private final DriverSealing sealing;
+    private final SealedReceiver sealed;
 
     ValidatingReceiveEndpoint(
             final UdpChannel channel,
@@ -52,7 +69,9 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
             final AtomicCounter statusIndicator,
             final MediaDriver.Context context) {
         super(channel, dispatcher, statusIndicator, context);
-        sources = new StreamSources(context.nanoClock(), context.imageLivenessTimeoutNs());
+        sealing = DriverSealing.of(context);
+        sealed = sealing == null ? null : new SealedReceiver(sealing, this, errorHandler);
+        sources = new StreamSources(context.nanoClock(), context.imageLivenessTimeoutNs(), this::isSealingRequired);
         reader = new DataReader(this, context, super::receive);
         dropped = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
     }
@@ -69,6 +88,72 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
     }
 
     @Override
+    public void openDatagramChannel(final AtomicCounter statusIndicator) {
+        super.openDatagramChannel(statusIndicator);
+        if (sealed != null) {
+            sealed.add(0, receiveDatagramChannel(), hasExplicitControl());
+        }
+    }
+
+    @Override
+    public int addDestination(final ReceiveDestinationTransport transport) {
+        final int transportIndex = super.addDestination(transport);
+        if (sealed != null) {
+            sealed.add(transportIndex, transport.receiveDatagramChannel(), transport.hasExplicitControl());
+        }
+        return transportIndex;
+    }
+
+    @Override
+    public void removeDestination(final int transportIndex) {
+        if (sealed != null) {
+            sealed.remove(transportIndex);
+        }
+        super.removeDestination(transportIndex);
+    }
+
+    @Override
+    public void close() {
+        if (sealed != null) {
+            sealed.close();
+        }
+        super.close();
+    }
+
+    @Override
+    protected void send(final ByteBuffer frame, final int length, final ImageConnection[] connections) {
+        if (isDirect(frame)) {
+            super.send(frame, length, connections);
+            return;
+        }
+        final long nowNs = context.receiverCachedNanoClock().nanoTime();
+        for (int i = 0; i < connections.length; i++) {
+            final ImageConnection connection = connections[i];
+            if (connection != null
+                    && (!hasDestinationControl() || nowNs - connection.timeOfLastActivityNs < DESTINATION_TIMEOUT_NS)) {
+                sealed.send(frame.position(0), i, connection.controlAddress);
+            }
+        }
+    }
+
+    @Override
+    protected void send(
+            final ByteBuffer frame, final int length, final int transportIndex, final InetSocketAddress peer) {
+        if (isDirect(frame)) {
+            super.send(frame, length, transportIndex, peer);
+        } else {
+            sealed.send(frame, transportIndex, peer);
+        }
+    }
+
+    /** A frame for a stream that is not set up responds to the datagram that is being processed. */
+    private boolean isDirect(final ByteBuffer frame) {
+        return sealed == null
+                || StreamKinds.isRequest(Frames.controlStreamId(frame))
+                        && sources.form(Frames.controlKey(frame), form()) == Form.PLAIN;
+    }
+
+    @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
         return reader.receive(buffer);
     }
@@ -80,7 +165,12 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
             final int length,
             final InetSocketAddress source,
             final int transportIndex) {
-        if (length < SetupFlyweight.HEADER_LENGTH || !sources.onSetup(header, source) || !termLengths.onSetup(header)) {
+        if (length >= SetupFlyweight.HEADER_LENGTH && !hasAllowedForm(header.streamId(), source, transportIndex)) {
+            return;
+        }
+        if (length < SetupFlyweight.HEADER_LENGTH
+                || !sources.onSetup(header, source, form())
+                || !termLengths.onSetup(header)) {
             dropped.incrementRelease();
             return;
         }
@@ -94,14 +184,38 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
     }
 
     @Override
-    public int onDataPacket(
+    public void onRttMeasurement(
+            final RttMeasurementFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        if (accepts(header.streamId(), header.sessionId(), source, transportIndex)) {
+            super.onRttMeasurement(header, buffer, length, source, transportIndex);
+        }
+    }
+
+    /** A sealed datagram looks like a data packet, and its content comes back through this or another method. */
+    @Override
+    public final int onDataPacket(
             final DataHeaderFlyweight header,
             final UnsafeBuffer buffer,
             final int length,
             final InetSocketAddress source,
             final int transportIndex) {
-        if (!sources.accepts(header.streamId(), header.sessionId(), source)) {
-            dropped.incrementRelease();
+        return sealed != null && sealed.tryOpen(buffer, length, source, transportIndex)
+                ? length
+                : onFrames(header, buffer, length, source, transportIndex);
+    }
+
+    /** Processes a data packet that is plain, or has been opened. */
+    int onFrames(
+            final DataHeaderFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        if (!accepts(header.streamId(), header.sessionId(), source, transportIndex)) {
             return 0;
         }
         final int end = end(buffer, length);
@@ -119,6 +233,38 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
             return 0;
         }
         return super.onDataPacket(header, buffer, length, source, transportIndex);
+    }
+
+    private boolean accepts(
+            final int streamId, final int sessionId, final InetSocketAddress source, final int transportIndex) {
+        if (!hasAllowedForm(streamId, source, transportIndex)) {
+            return false;
+        }
+        if (sources.accepts(streamId, sessionId, source, form())) {
+            return true;
+        }
+        dropped.incrementRelease();
+        if (sealing != null) {
+            sealing.onDropped();
+        }
+        return false;
+    }
+
+    private boolean hasAllowedForm(final int streamId, final InetSocketAddress source, final int transportIndex) {
+        return sealed == null || sealed.accepts(streamId, source, transportIndex);
+    }
+
+    /** A direct client must not make the node send on a sealed stream, which a member or a proxy would trust. */
+    private boolean mayRespondOn(final int streamId) {
+        return form() != Form.PLAIN || !isSealingRequired() || sealing.isDirectEgress(streamId);
+    }
+
+    private boolean isSealingRequired() {
+        return sealing != null && sealing.isRequired();
+    }
+
+    private Form form() {
+        return sealed == null ? Form.PLAIN : sealed.form();
     }
 
     /**

@@ -132,7 +132,7 @@ public final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
     }
 
     @Override
-    public int onDataPacket(
+    int onFrames(
             final DataHeaderFlyweight header,
             final UnsafeBuffer buffer,
             final int length,
@@ -141,7 +141,7 @@ public final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
         if (splitter.trySplit(buffer, length, source, transportIndex)) {
             return length;
         }
-        final int received = super.onDataPacket(header, buffer, length, source, transportIndex);
+        final int received = super.onFrames(header, buffer, length, source, transportIndex);
         if (received > 0 && ends.overlap(header) < 0) {
             driver.onGap();
         }

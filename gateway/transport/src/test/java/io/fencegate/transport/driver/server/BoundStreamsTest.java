@@ -16,6 +16,7 @@ import io.aeron.protocol.SetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestPorts;
+import io.fencegate.transport.datagram.Form;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -69,21 +70,21 @@ class BoundStreamsTest {
     @Test
     void aStreamStaysBoundUntilItsImageHasTimedOut() {
         final CachedNanoClock clock = new CachedNanoClock();
-        final StreamSources sources = new StreamSources(clock, IMAGE_TIMEOUT_NS);
+        final StreamSources sources = new StreamSources(clock, IMAGE_TIMEOUT_NS, () -> false);
         final SetupFlyweight setup = new SetupFlyweight(new UnsafeBuffer(new byte[SetupFlyweight.HEADER_LENGTH]))
                 .streamId(IngressValidator.STREAM_ID);
         final InetSocketAddress owner = new InetSocketAddress(LOOPBACK, 1);
         final InetSocketAddress other = new InetSocketAddress(LOOPBACK, 2);
-        assertTrue(sources.onSetup(setup, owner));
+        assertTrue(sources.onSetup(setup, owner, Form.PLAIN));
 
         for (int i = 0; i < 3; i++) {
-            assertTrue(sources.accepts(setup.streamId(), setup.sessionId(), owner));
+            assertTrue(sources.accepts(setup.streamId(), setup.sessionId(), owner, Form.PLAIN));
             clock.advance(2 * IMAGE_TIMEOUT_NS);
-            assertFalse(sources.onSetup(setup, other));
+            assertFalse(sources.onSetup(setup, other, Form.PLAIN));
         }
 
         clock.advance(2 * IMAGE_TIMEOUT_NS);
-        assertTrue(sources.onSetup(setup, other));
+        assertTrue(sources.onSetup(setup, other, Form.PLAIN));
     }
 
     private static HeaderFlyweight firstMessageOf(final Publication stream) {

@@ -21,6 +21,9 @@ class IngressValidatorTest {
                 .putEncodedCredentials(new byte[0], 0, 0)
                 .clientInfo("");
 
-        assertEquals(isValid, new IngressValidator().isValid(buffer, 0, request.limit(), FrameDescriptor.UNFRAGMENTED));
+        assertEquals(
+                isValid,
+                new IngressValidator(streamId -> true)
+                        .isValid(buffer, 0, request.limit(), FrameDescriptor.UNFRAGMENTED));
     }
 }

@@ -13,7 +13,7 @@ public final class IngressFuzz {
 
     /** Called by Jazzer. @param bytes any message */
     public static void fuzzerTestOneInput(final byte[] bytes) {
-        final IngressValidator messages = new IngressValidator();
+        final IngressValidator messages = new IngressValidator(streamId -> true);
         final UnsafeBuffer message = new UnsafeBuffer(bytes);
         messages.isValid(message, 0, bytes.length, FrameDescriptor.BEGIN_FRAG_FLAG);
         messages.isValid(message, 0, bytes.length, FrameDescriptor.END_FRAG_FLAG);
