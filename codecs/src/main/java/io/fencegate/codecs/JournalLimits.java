@@ -67,9 +67,6 @@ public final class JournalLimits {
     /** Length of a segment's header, in bytes. */
     public static final int SEGMENT_HEADER_LENGTH = HEADER_LENGTH + SegmentHeaderEncoder.BLOCK_LENGTH;
 
-    /** Shortest entry of the fence log, in bytes. */
-    public static final int ENTRY_LENGTH_MIN = HEADER_LENGTH + EntryHeadDecoder.ENCODED_LENGTH;
-
     /** Longest entry of the fence log, in bytes: a fence with the longest name. */
     public static final int ENTRY_LENGTH_MAX = HEADER_LENGTH
             + FenceEntryEncoder.BLOCK_LENGTH

@@ -71,8 +71,8 @@ record ReadStart(JournalDirectory directory, TrimmedHistory history, Checkpoint 
     /** Throws if retention has overtaken the reader, in which case the next record is removed, not damaged. */
     void checkRetained(final long positionRead) {
         final List<Long> trimmed = directory.trimmed();
-        if (!trimmed.isEmpty() && trimmed.get(trimmed.size() - 1) > positionRead) {
-            throw new JournalTrimmedException(positionRead + 1, trimmed.get(trimmed.size() - 1) + 1);
+        if (!trimmed.isEmpty() && trimmed.getLast() > positionRead) {
+            throw new JournalTrimmedException(positionRead + 1, trimmed.getLast() + 1);
         }
     }
 

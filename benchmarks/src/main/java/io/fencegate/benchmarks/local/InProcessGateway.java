@@ -9,6 +9,7 @@ import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.WriterConfig;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
@@ -90,7 +91,8 @@ public final class InProcessGateway implements SystemUnderTest, AutoCloseable {
                 config.sessions(),
                 Threading.SHARED.withEventLoop(() -> idle).withThreads(this::newThread),
                 SealKey.Source.of(),
-                CredentialBook.NONE);
+                CredentialBook.NONE,
+                GatewayScope.DEFAULT);
     }
 
     private Thread newThread(final Runnable work) {

@@ -54,7 +54,7 @@ final class RedisBenchmark {
             throw new WrongResponseException("redis-benchmark failed: exitCode=" + exitCode + " output=" + lines);
         }
         final List<String> names = fields(lines.get(lines.size() - 2));
-        final List<String> values = fields(lines.get(lines.size() - 1));
+        final List<String> values = fields(lines.getLast());
         if (!names.contains("p50_latency_ms")) {
             throw new IllegalStateException("redis-benchmark reports no p50; version 6.2 or newer is needed");
         }

@@ -8,7 +8,6 @@ import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.cluster.config.ThreadingConfig;
-import io.fencegate.cluster.config.Topology;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.GatewayConfig;
@@ -17,6 +16,7 @@ import io.fencegate.storage.durability.Durability;
 import io.fencegate.transport.link.Sealing;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -131,49 +131,13 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor, 
         return new MemberConfig(node, gateway, floor, other);
     }
 
-    /**
-     * Returns a copy with other cluster settings.
-     *
-     * @param storage the directories, sync level and log segment size
-     * @param threading how the node's threads are created and wait
-     * @param maintenance the snapshot interval and log budget
-     * @return the copy
-     */
-    public MemberConfig withNode(
-            final StorageConfig storage, final ThreadingConfig threading, final MaintenanceConfig maintenance) {
-        final NodeConfig other = new NodeConfig(
-                ROLE,
-                node.memberId(),
-                node.members(),
-                storage,
-                node.timings(),
-                threading,
-                maintenance,
-                node.topology());
-        return new MemberConfig(other, gateway, floor, eventLoop);
-    }
-
-    /** Returns a copy with other heartbeat and election timeouts. */
-    public MemberConfig withTimings(final ClusterTimings timings) {
-        final NodeConfig other = new NodeConfig(
-                ROLE,
-                node.memberId(),
-                node.members(),
-                node.storage(),
-                timings,
-                node.threading(),
-                node.maintenance(),
-                node.topology());
-        return new MemberConfig(other, gateway, floor, eventLoop);
-    }
-
     /** Returns a copy that seals its traffic with the other members. */
     public MemberConfig withSealing(final Sealing sealing) {
-        return withTopology(node.topology().with(sealing));
+        return withNode(base -> base.with(node.topology().with(sealing)));
     }
 
-    /** Returns a copy whose cluster can change its members. */
-    public MemberConfig withTopology(final Topology topology) {
-        return new MemberConfig(node.with(topology), gateway, floor, eventLoop);
+    /** Returns a copy with changed settings of the cluster node. */
+    public MemberConfig withNode(final UnaryOperator<NodeConfig> change) {
+        return new MemberConfig(change.apply(node), gateway, floor, eventLoop);
     }
 }

@@ -46,12 +46,12 @@ class DeadLeaderSessionTest {
 
     private static MemberConfig withoutSessionExpiry(final MemberConfig config) {
         final ClusterTimings timings = config.node().timings();
-        return config.withTimings(new ClusterTimings(
+        return config.withNode(base -> base.with(new ClusterTimings(
                 timings.heartbeatIntervalMs(),
                 timings.heartbeatTimeoutMs(),
                 timings.electionTimeoutMs(),
                 timings.startupCanvassMs(),
-                TimeUnit.DAYS.toMillis(1)));
+                TimeUnit.DAYS.toMillis(1))));
     }
 
     /** The leader's consensus module has a counter for each session. */

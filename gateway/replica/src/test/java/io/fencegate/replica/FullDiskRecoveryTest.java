@@ -209,9 +209,8 @@ class FullDiskRecoveryTest {
         final StorageConfig storage = config.node().storage();
         return config.withGateway(GatewayConfig.of("replaced", journal(root)))
                 .withNode(
-                        new StorageConfig(storage.directory(), storage.aeronDirectory(), 1, MEBIBYTE),
-                        config.node().threading(),
-                        MaintenanceConfig.DEFAULT.withSnapshotLength(MEBIBYTE));
+                        base -> base.with(new StorageConfig(storage.directory(), storage.aeronDirectory(), 1, MEBIBYTE))
+                                .with(MaintenanceConfig.DEFAULT.withSnapshotLength(MEBIBYTE)));
     }
 
     private static JournalConfig journal(final Path directory) {

@@ -94,7 +94,7 @@ final class GatewayTestCluster extends TestCluster<GatewayMember> implements Nod
         final MemberConfig config = MemberConfig.of(member, addresses, directory(member), aeronDirectory(member))
                 .withGateway(GatewayConfig.of("replaced", new JournalConfig(root, 1 << 20, 0, 64 << 10))
                         .withFences(FENCES))
-                .withTimings(TIMINGS)
+                .withNode(base -> base.with(TIMINGS))
                 .withFloor(Floor.NOTHING_LOST);
         return GatewayMember.launch(ownSettings.apply(settings.apply(config)), this);
     }

@@ -163,10 +163,7 @@ class LostCommitTest {
 
     /** A test network cannot wake a member's threads. They would back off instead, which costs far more CPU time. */
     private static MemberConfig withSleepingThreads(final MemberConfig config) {
-        return config.withNode(
-                config.node().storage(),
-                ThreadingConfig.of(IdlePolicy.SLEEP),
-                config.node().maintenance());
+        return config.withNode(base -> base.with(ThreadingConfig.of(IdlePolicy.SLEEP)));
     }
 
     private ClientConfig hasty(final long clientId) {

@@ -13,6 +13,7 @@ import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.core.access.Principal;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
@@ -155,7 +156,8 @@ class MemberSettingsTest {
                 config.sessions(),
                 config.threading(),
                 source,
-                config.credentials());
+                config.credentials(),
+                GatewayScope.DEFAULT);
     }
 
     private static Grant sealed(final String resource, final SealKey key) {

@@ -149,13 +149,7 @@ class RebuildTest {
             });
         };
 
-        cluster.start(
-                member,
-                config -> config.withEventLoop(polling)
-                        .withNode(
-                                config.node().storage(),
-                                threading,
-                                config.node().maintenance()));
+        cluster.start(member, config -> config.withEventLoop(polling).withNode(base -> base.with(threading)));
         cluster.awaitNotice("moved its Raft directory");
         write(FIRST_WRITES);
 
@@ -349,9 +343,8 @@ class RebuildTest {
 
     private static MemberConfig withSmallLog(final MemberConfig config) {
         final NodeConfig node = config.node();
-        return config.withNode(
-                new StorageConfig(node.storage().directory(), node.storage().aeronDirectory(), 1, MEBIBYTE),
-                node.threading(),
-                MaintenanceConfig.DEFAULT.withSnapshotLength(MEBIBYTE).withLogBudget(LOG_BUDGET));
+        return config.withNode(base -> base.with(new StorageConfig(
+                        node.storage().directory(), node.storage().aeronDirectory(), 1, MEBIBYTE))
+                .with(MaintenanceConfig.DEFAULT.withSnapshotLength(MEBIBYTE).withLogBudget(LOG_BUDGET)));
     }
 }

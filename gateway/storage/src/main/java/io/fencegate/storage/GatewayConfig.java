@@ -62,42 +62,6 @@ public record GatewayConfig(
     }
 
     /**
-     * Creates a configuration with {@link GatewayScope#DEFAULT}.
-     *
-     * @param aeronDirectory the media driver's directory
-     * @param endpoints where clients connect
-     * @param journal the journal's settings
-     * @param durability what an acknowledged write survives
-     * @param fences the fence table's size
-     * @param sessions the limits of sessions
-     * @param threading how threads are run
-     * @param keys the seal keys
-     * @param credentials who may log in
-     */
-    public GatewayConfig(
-            final String aeronDirectory,
-            final Endpoints endpoints,
-            final JournalConfig journal,
-            final Durability durability,
-            final FenceLimits fences,
-            final SessionLimits sessions,
-            final Threading threading,
-            final SealKey.Source keys,
-            final Credentials credentials) {
-        this(
-                aeronDirectory,
-                endpoints,
-                journal,
-                durability,
-                fences,
-                sessions,
-                threading,
-                keys,
-                credentials,
-                GatewayScope.DEFAULT);
-    }
-
-    /**
      * Returns a copy with different credentials.
      *
      * @param others the principals that may log in
@@ -137,7 +101,8 @@ public record GatewayConfig(
                 SessionLimits.DEFAULT,
                 Threading.SHARED,
                 SealKey.Source.of(),
-                CredentialBook.NONE);
+                CredentialBook.NONE,
+                GatewayScope.DEFAULT);
     }
 
     /**

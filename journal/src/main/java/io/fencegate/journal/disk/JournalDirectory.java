@@ -176,7 +176,7 @@ public final class JournalDirectory {
     }
 
     private static long last(final List<Long> numbers) {
-        return numbers.isEmpty() ? 0 : numbers.get(numbers.size() - 1);
+        return numbers.isEmpty() ? 0 : numbers.getLast();
     }
 
     private List<Long> numbers(final Pattern pattern) {

@@ -60,7 +60,7 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
             if (checkpoints.isEmpty()) {
                 throw new JournalForeignException(directory.root().toString(), "there is no checkpoint");
             }
-            final long number = checkpoints.get(checkpoints.size() - 1);
+            final long number = checkpoints.getLast();
             try {
                 return open(directory, number);
             } catch (final NoSuchFileException e) {
@@ -79,7 +79,7 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
         final List<FenceLogFileReader> files = new ArrayList<>();
         try {
             final List<Long> numbers = directory.fenceLogs();
-            final long last = numbers.isEmpty() ? number : numbers.get(numbers.size() - 1);
+            final long last = numbers.isEmpty() ? number : numbers.getLast();
             for (long i = number; i <= Math.max(last, number); i++) {
                 files.add(FenceLogFileReader.open(directory.fenceLog(i)));
             }

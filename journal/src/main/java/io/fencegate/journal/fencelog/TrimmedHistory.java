@@ -41,8 +41,7 @@ public final class TrimmedHistory implements EntrySource, AutoCloseable {
                 return new TrimmedHistory(directory, null);
             }
             try {
-                return new TrimmedHistory(
-                        directory, CheckpointFile.open(directory.trimmed(positions.get(positions.size() - 1))));
+                return new TrimmedHistory(directory, CheckpointFile.open(directory.trimmed(positions.getLast())));
             } catch (final NoSuchFileException replaced) {
                 // Retention has replaced the file with a newer one.
                 continue;

@@ -81,11 +81,10 @@ record LoadSteps(FencegateHosts hosts, ClientGroup group, FleetResults results) 
             }
             if (memory.isEmpty() || doneS % MEMORY_INTERVAL_S == 0 || doneS == seconds) {
                 memory.add(ServerMemory.of(hosts.servers().handles()));
-                results.print(group + ": " + memory.get(memory.size() - 1));
+                results.print(group + ": " + memory.getLast());
             }
         }
-        final long growth =
-                memory.get(memory.size() - 1).heapAndDirect() - memory.get(0).heapAndDirect();
+        final long growth = memory.getLast().heapAndDirect() - memory.get(0).heapAndDirect();
         results.add(group + ": refused or failed", failed, "clients", Goal.atMost(0));
         results.add(group + ": rate", seconds * FleetLoad.CHURN_RATE / elapsedS, "clients/s", Goal.reported());
         if (memory.size() > 1) {

@@ -173,7 +173,7 @@ public final class ServerProcess implements AutoCloseable {
 
     private String lastLine() throws IOException {
         final List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
-        return lines.isEmpty() ? "nothing" : lines.get(lines.size() - 1);
+        return lines.isEmpty() ? "nothing" : lines.getLast();
     }
 
     @Override

@@ -1,2 +1,2 @@
-/** The commands {@code backup} and {@code restore}. */
+/** Internal: the commands {@code backup} and {@code restore}. */
 package io.fencegate.app.backup;

@@ -1,2 +1,2 @@
-/** The commands of the fenced file store. */
+/** Internal: the commands of the fenced file store. */
 package io.fencegate.app.file;

@@ -1,2 +1,2 @@
-/** Draws a journal as a timeline of holders. */
+/** Internal: draws a journal as a timeline of holders. */
 package io.fencegate.app.timeline;

@@ -254,7 +254,7 @@ public final class Servers {
 
     private LocalGateway.Launch launch() {
         return new LocalGateway.Launch(driverDirectory(), keys, checks, epoch.isFounding(), member -> {
-            final MemberConfig following = member.withTopology(epoch.gateway());
+            final MemberConfig following = member.withNode(base -> base.with(epoch.gateway()));
             return pinning.map(layout -> layout.place(following)).orElse(following);
         });
     }

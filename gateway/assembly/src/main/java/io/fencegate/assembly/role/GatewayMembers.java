@@ -216,7 +216,7 @@ public final class GatewayMembers implements LocalGateway {
                         ? driver
                         : given.factories().apply(thread),
                 given.idleDecorator());
-        return config.withNode(node.storage(), threading, node.maintenance());
+        return config.withNode(base -> base.with(threading));
     }
 
     private void awaitReady(final GatewayMember member) {

@@ -61,8 +61,10 @@ public final class MemberSettings {
     }
 
     MemberConfig apply(final MemberConfig config) {
-        return config.withNode(config.node().storage().fittedTo(maintenance.logBudget()), threading, maintenance)
-                .withTimings(timings);
+        return config.withNode(node -> node.with(node.storage().fittedTo(maintenance.logBudget()))
+                .with(threading)
+                .with(maintenance)
+                .with(timings));
     }
 
     private static void requireSuitableMode(final Configuration configuration) {

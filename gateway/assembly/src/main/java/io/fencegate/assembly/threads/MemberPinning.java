@@ -46,7 +46,7 @@ final class MemberPinning {
                 node.threading().idlePolicy(),
                 thread -> this::newOtherThread,
                 node.threading().idleDecorator());
-        return config.withNode(node.storage(), threading, node.maintenance()).withEventLoop(current -> {
+        return config.withNode(base -> base.with(threading)).withEventLoop(current -> {
             if (!threads.tryMove(0, Set.of(core))) {
                 // After a restart nothing checks this, and spinning would starve the member's other threads.
                 return current;

@@ -98,7 +98,7 @@ class MemberPinningTest {
         return MemberConfig.of(id, addresses, directory.resolve("node" + id), directory.resolve("driver" + id))
                 .withGateway(GatewayConfig.of("replaced", new JournalConfig(directory, 1 << 20, 0, 64 << 10))
                         .withFences(new FenceLimits(16, 1024, 1024)))
-                .withTimings(new ClusterTimings(100, 3000, 750, 6000, 10_000))
+                .withNode(base -> base.with(new ClusterTimings(100, 3000, 750, 6000, 10_000)))
                 .withFloor(Floor.NOTHING_LOST);
     }
 

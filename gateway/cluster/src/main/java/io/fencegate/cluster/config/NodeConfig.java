@@ -49,13 +49,6 @@ public record NodeConfig(
         this(role, memberId, members, storage, timings, threading, maintenance, Topology.FIXED);
     }
 
-    /** Returns a copy whose node binds its ports on another local address than it advertises. */
-    public NodeConfig boundTo(final String bindHost) {
-        final List<MemberAddress> bound = new ArrayList<>(members);
-        bound.set(memberId, self().boundTo(bindHost));
-        return new NodeConfig(role, memberId, bound, storage, timings, threading, maintenance, topology);
-    }
-
     /** Returns a copy with other directories and durability. */
     public NodeConfig with(final StorageConfig other) {
         return new NodeConfig(role, memberId, members, other, timings, threading, maintenance, topology);

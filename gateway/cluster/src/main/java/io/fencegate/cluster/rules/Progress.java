@@ -78,7 +78,7 @@ public record Progress(long incarnation, long count, List<Run> runs, List<Memory
     }
 
     private long nonce() {
-        return runs.get(runs.size() - 1).nonce();
+        return runs.getLast().nonce();
     }
 
     private static <T> List<T> append(final List<T> list, final T last, final int sizeMax) {

@@ -4,7 +4,7 @@ import io.fencegate.core.grant.ResourceName;
 import java.util.Objects;
 
 /**
- * Public API: who a client is, for operators. Neither part affects who holds a lease.
+ * Who a client is, for operators. Neither part affects who holds a lease.
  *
  * <p>Immutable and thread-safe.
  *
@@ -43,10 +43,5 @@ public record HolderIdentity(String label, Principal principal) {
      */
     public static boolean isLabel(final String text) {
         return "".equals(text) || ResourceName.isValid(text);
-    }
-
-    /** {@return whether there is a label or a principal} */
-    public boolean isKnown() {
-        return !label.isEmpty() || principal.isNamed();
     }
 }

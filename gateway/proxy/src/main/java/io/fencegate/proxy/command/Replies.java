@@ -88,7 +88,7 @@ final class Replies {
         if (resources.size() < pageSize) {
             out.nil();
         } else {
-            out.text(resources.get(resources.size() - 1).name());
+            out.text(resources.getLast().name());
         }
         out.array(resources.size());
         for (final ResourceInfo resource : resources) {

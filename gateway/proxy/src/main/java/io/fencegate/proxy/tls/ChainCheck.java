@@ -130,6 +130,6 @@ final class ChainCheck {
     }
 
     private static X509Certificate last(final List<X509Certificate> chain) {
-        return chain.get(chain.size() - 1);
+        return chain.getLast();
     }
 }

@@ -112,7 +112,7 @@ public final class SealKeyTracker {
     }
 
     private long proposalTimerId() {
-        return BootstrapTimer.KEY.id(loaded.get(loaded.size() - 1).fingerprint() >>> OMITTED_BITS);
+        return BootstrapTimer.KEY.id(loaded.getLast().fingerprint() >>> OMITTED_BITS);
     }
 
     private SealKey find(final LongPredicate isWanted, final String name) {

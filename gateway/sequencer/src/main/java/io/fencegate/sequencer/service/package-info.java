@@ -1,6 +1,2 @@
-/**
- * Internal: the Aeron clustered service that hosts the lease state machine.
- *
- * <p>Only the types marked "Public API" are intended for applications.
- */
+/** Internal: the Aeron clustered service that hosts the lease state machine. */
 package io.fencegate.sequencer.service;

@@ -211,7 +211,7 @@ final class FetchSession implements ReaderProtocol {
     private void unpark(final Fetch fetch) {
         source.waiters().remove(fetch);
         context.parkedFetches.release();
-        parked.get(parked.size() - 1).parkedIndex = fetch.parkedIndex;
+        parked.getLast().parkedIndex = fetch.parkedIndex;
         ArrayListUtil.fastUnorderedRemove(parked, fetch.parkedIndex);
     }
 
@@ -237,7 +237,7 @@ final class FetchSession implements ReaderProtocol {
     @Override
     public void close() {
         while (!parked.isEmpty()) {
-            final Fetch fetch = parked.get(parked.size() - 1);
+            final Fetch fetch = parked.getLast();
             unpark(fetch);
             fetch.release();
         }

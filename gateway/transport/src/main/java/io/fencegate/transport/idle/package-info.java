@@ -1,2 +1,2 @@
-/** Internal: idle strategies. Released signatures have this package's name. */
+/** Internal: idle strategies. */
 package io.fencegate.transport.idle;

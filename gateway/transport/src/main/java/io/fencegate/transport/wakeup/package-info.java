@@ -1,2 +1,2 @@
-/** Internal: waking sleeping agents and media drivers. Released signatures have this package's name. */
+/** Internal: waking sleeping agents and media drivers. */
 package io.fencegate.transport.wakeup;

@@ -2,6 +2,7 @@ package io.fencegate.verification.parts;
 
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.journal.JournalConfig;
@@ -62,6 +63,7 @@ public final class SmallServers {
                 SessionLimits.DEFAULT,
                 threading,
                 keys,
-                CredentialBook.NONE);
+                CredentialBook.NONE,
+                GatewayScope.DEFAULT);
     }
 }

@@ -206,7 +206,7 @@ public final class SegmentCatalog implements AutoCloseable {
 
     /** Returns the open segment. */
     public IndexedSegment last() {
-        return segments.get(segments.size() - 1);
+        return segments.getLast();
     }
 
     /** Returns the segment that covers a position; the first one for a position before it. */

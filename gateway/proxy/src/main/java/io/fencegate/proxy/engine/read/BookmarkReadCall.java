@@ -75,7 +75,7 @@ public final class BookmarkReadCall extends ReadCall<Page> {
         final FetchCursor cursor = request.cursor();
         final String after = entries.isEmpty()
                 ? start.bookmarkAt(cursor.markDelivered().toPosition()).toString()
-                : entries.get(entries.size() - 1).bookmark();
+                : entries.getLast().bookmark();
         return new Page(entries, after, cursor.offsetNext());
     }
 

@@ -1,5 +1,6 @@
 package io.fencegate.verification.scenario.real;
 
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalReader;
@@ -83,7 +84,8 @@ final class RealGateway implements AutoCloseable {
                 SESSIONS,
                 threading,
                 keys,
-                small.credentials());
+                small.credentials(),
+                GatewayScope.DEFAULT);
         gateway = Gateway.launch(config, Floor.NOTHING_LOST, (agent, cause) -> failures.add(cause));
     }
 

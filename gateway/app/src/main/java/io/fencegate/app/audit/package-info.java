@@ -1,0 +1,2 @@
+/** Internal: the command {@code audit}, and its output. */
+package io.fencegate.app.audit;

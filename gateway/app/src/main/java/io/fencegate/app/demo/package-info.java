@@ -1,0 +1,2 @@
+/** Internal: the demos. */
+package io.fencegate.app.demo;

@@ -1,0 +1,2 @@
+/** Internal: the command line: its entry point, and the tree of commands. */
+package io.fencegate.app;

@@ -1,0 +1,2 @@
+/** Internal: child processes that run servers and workers. */
+package io.fencegate.app.process;

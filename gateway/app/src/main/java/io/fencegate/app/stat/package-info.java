@@ -1,0 +1,2 @@
+/** Internal: counters, metrics and health checks. */
+package io.fencegate.app.stat;

@@ -1,0 +1,2 @@
+/** Internal: profiles and host checks. */
+package io.fencegate.tuning;
