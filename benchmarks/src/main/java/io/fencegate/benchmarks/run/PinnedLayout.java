@@ -52,7 +52,7 @@ public final class PinnedLayout implements AutoCloseable {
 
     /** Gives the calling thread the event loop's core, and moves this process's other threads off it. */
     public static void takeEventLoopCore() {
-        final CorePlan cores = CorePlan.of(new LinuxHost()::text, Optional.empty());
+        final CorePlan cores = CorePlan.of(new LinuxHost()::text, 1, List.of());
         final ProcessThreads threads = new ProcessThreads();
         threads.list().forEach(task -> threads.tryMove(task.id(), cores.others()));
         final int core = cores.eventLoop().id();
@@ -71,7 +71,7 @@ public final class PinnedLayout implements AutoCloseable {
 
     private static Optional<CorePlan> plan() {
         try {
-            return Optional.of(CorePlan.of(new LinuxHost()::text, Optional.empty()));
+            return Optional.of(CorePlan.of(new LinuxHost()::text, 1, List.of()));
         } catch (final IllegalArgumentException unusable) {
             return Optional.empty();
         }

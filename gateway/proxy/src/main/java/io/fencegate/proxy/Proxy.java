@@ -63,11 +63,6 @@ public final class Proxy implements AutoCloseable {
         loop = startedLoop;
     }
 
-    /** Like {@link #launch(ProxyConfig, Backend, Consumer)}, but a failure is only logged. */
-    public static Proxy launch(final ProxyConfig config, final Backend backend) {
-        return launch(config, backend, failure -> {});
-    }
-
     /**
      * Starts to listen. The proxy owns the backend, and closes it even if this call fails.
      *

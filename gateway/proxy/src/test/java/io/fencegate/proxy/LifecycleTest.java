@@ -156,7 +156,8 @@ class LifecycleTest extends ProxyFixture {
         launch();
         final FakeBackend second = new FakeBackend();
         final String message = assertThrows(
-                        UncheckedIOException.class, () -> Proxy.launch(ProxyConfig.of(proxy.address()), second))
+                        UncheckedIOException.class,
+                        () -> Proxy.launch(ProxyConfig.of(proxy.address()), second, failure -> {}))
                 .getMessage();
         assertTrue(message.startsWith("cannot listen on proxy.listen="), message);
         assertTrue(second.isClosed);

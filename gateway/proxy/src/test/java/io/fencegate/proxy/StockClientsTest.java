@@ -61,7 +61,8 @@ class StockClientsTest {
                         100,
                         Duration.ZERO,
                         ProxyConfig.JAVA_CLIENTS_DEFAULT),
-                ClientBackend.connect(servers.clientConfig()));
+                ClientBackend.connect(servers.clientConfig()),
+                failure -> {});
     }
 
     @AfterAll

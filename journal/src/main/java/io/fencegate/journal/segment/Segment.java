@@ -7,7 +7,6 @@ import io.fencegate.journal.queue.SegmentLocator;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.concurrent.atomic.AtomicInteger;
-import net.openhft.chronicle.bytes.PointerBytesStore;
 import net.openhft.chronicle.queue.ExcerptAppender;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -124,20 +123,6 @@ public final class Segment {
     /** Returns whether a record fits, using the reserve for fences if necessary. */
     boolean fitsFence(final int recordLength) {
         return recordLength + OVERHEAD_LENGTH <= length - end.getPlain();
-    }
-
-    /**
-     * Appends a copy of a record, which must fit, and returns its locator. Encoding at {@link #recordOffset()} saves
-     * the copy.
-     */
-    public long append(final PointerBytesStore record) {
-        final int recordLength = (int) record.readRemaining();
-        mapped.putBytes(
-                recordOffset(),
-                new UnsafeBuffer(record.addressForRead(record.readPosition()), recordLength),
-                0,
-                recordLength);
-        return commit(recordLength);
     }
 
     /**

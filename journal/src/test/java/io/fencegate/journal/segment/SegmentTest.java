@@ -11,8 +11,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import net.openhft.chronicle.bytes.BytesStore;
-import net.openhft.chronicle.bytes.PointerBytesStore;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,8 +86,7 @@ class SegmentTest {
 
     private long append(final Segment segment) {
         record.putStringWithoutLengthAscii(0, TEXT);
-        final PointerBytesStore bytes = BytesStore.nativePointer();
-        bytes.set(record.addressOffset(), record.capacity());
-        return segment.append(bytes);
+        segment.putByPage(record, record.capacity());
+        return segment.commit(record.capacity());
     }
 }

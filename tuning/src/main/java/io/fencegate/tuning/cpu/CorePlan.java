@@ -19,16 +19,6 @@ import java.util.stream.Stream;
  */
 public record CorePlan(Topology topology, List<Cpu> eventLoops, SortedSet<Integer> others) {
     /**
-     * Plans for a host with one event loop.
-     *
-     * @param chosen the event loop's CPU, or empty to choose one
-     * @throws IllegalArgumentException if there are fewer than two CPUs, or the chosen one cannot be used
-     */
-    public static CorePlan of(final KernelFiles files, final Optional<Integer> chosen) {
-        return of(files, 1, chosen.stream().toList());
-    }
-
-    /**
      * Plans for a host. Each event loop in turn prefers a physical core without another event loop, then an isolated
      * CPU, then one whose SMT siblings are isolated too, then a physical core without CPU 0 (which handles most of the
      * kernel's housekeeping), then a NUMA node with room for the other threads, then the highest number.

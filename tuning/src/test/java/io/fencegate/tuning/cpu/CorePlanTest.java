@@ -144,7 +144,10 @@ class CorePlanTest {
     }
 
     private CorePlan plan(final Integer chosen) {
-        return CorePlan.of(path -> Optional.ofNullable(files.get(path)), Optional.ofNullable(chosen));
+        return CorePlan.of(
+                path -> Optional.ofNullable(files.get(path)),
+                1,
+                Optional.ofNullable(chosen).stream().toList());
     }
 
     private void restrict(final String affinity, final String cpuset) {
