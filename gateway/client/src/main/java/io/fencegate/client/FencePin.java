@@ -10,6 +10,8 @@ import io.fencegate.core.grant.Grant;
  * until the client closes.
  *
  * <p>Use it on the client's thread.
+ *
+ * @hidden
  */
 public final class FencePin {
     private final GatewayLink link;

@@ -146,6 +146,7 @@ public final class FencegateClient implements AutoCloseable {
      * @param config the settings
      * @param hosts from {@link #newHostTracker} with the same servers; the caller closes it after the client
      * @return the client
+     * @hidden
      */
     public static FencegateClient connect(final ClientConfig config, final HostSource hosts) {
         return awaitDriver(connectLazily(config, hosts));
@@ -166,6 +167,7 @@ public final class FencegateClient implements AutoCloseable {
      *
      * @param config the settings
      * @return the client
+     * @hidden
      */
     public static FencegateClient connectLazily(final ClientConfig config) {
         return connectLazily(config, null);
@@ -177,6 +179,7 @@ public final class FencegateClient implements AutoCloseable {
      * @param config the settings
      * @param hosts the source of the servers' addresses, or null for one of the client's own
      * @return the client
+     * @hidden
      */
     public static FencegateClient connectLazily(final ClientConfig config, final HostSource hosts) {
         JvmFlags.check();
@@ -189,6 +192,7 @@ public final class FencegateClient implements AutoCloseable {
      * @param config the settings that name the servers
      * @param interval the mean pause between two queries while no server is missed
      * @return the tracker
+     * @hidden
      */
     public static HostTracker newHostTracker(final ClientConfig config, final Duration interval) {
         return new HostTracker(config.ingressEndpoints(), config.gatewayChannel(), interval, new LazyDriver());
@@ -200,6 +204,7 @@ public final class FencegateClient implements AutoCloseable {
      * @param config the settings, whose addresses and media driver are not used
      * @param relay a link that has connected, which the client closes
      * @return the client
+     * @hidden
      */
     public static FencegateClient through(final ClientConfig config, final RelayLink relay) {
         final String proxies = relay.addresses().toString();
@@ -391,7 +396,11 @@ public final class FencegateClient implements AutoCloseable {
         return leases().refusal();
     }
 
-    /** {@return why a client that uses proxies is connected to none, or null} Internal. */
+    /**
+     * {@return why a client that uses proxies is connected to none, or null} Internal.
+     *
+     * @hidden
+     */
     public FencegateException proxyFailure() {
         return relay == null || relay.problem() == null ? null : relay.failure();
     }
@@ -406,7 +415,11 @@ public final class FencegateClient implements AutoCloseable {
         return leases().keys();
     }
 
-    /** {@return the calls behind {@code fencegate init}, which are internal} */
+    /**
+     * {@return the calls behind {@code fencegate init}, which are internal}
+     *
+     * @hidden
+     */
     public RegistryCalls journals() {
         return leases().journals();
     }
@@ -695,6 +708,7 @@ public final class FencegateClient implements AutoCloseable {
      * Internal: for callers that enforce their own timeout.
      *
      * @return a sentence to append to its details while no member of a replicated gateway leads; otherwise empty
+     * @hidden
      */
     public String noLeaderReport() {
         return gateways == null ? "" : gateways.noLeaderReport();
@@ -706,6 +720,7 @@ public final class FencegateClient implements AutoCloseable {
      *
      * @return the sequencer or the gateway while that server has no session with this client; otherwise
      *     null
+     * @hidden
      */
     public Server unreachableServer() {
         if (leases != null && (isClosed || !leases.checkSession())) {
@@ -730,6 +745,7 @@ public final class FencegateClient implements AutoCloseable {
      * Internal: gives the thread-safe API access to the lease engine.
      *
      * @return the sequencer calls
+     * @hidden
      */
     public LeaseCalls leaseCalls() {
         return leases();
@@ -739,6 +755,7 @@ public final class FencegateClient implements AutoCloseable {
      * Internal: for callers that sleep between polls.
      *
      * @return whether requests wait for responses to earlier ones, so that a long sleep would lower the throughput
+     * @hidden
      */
     public boolean hasBacklog() {
         return leases != null && leases.link().engine().hasBacklog() || gateways != null && gateways.hasBacklog();
@@ -749,6 +766,7 @@ public final class FencegateClient implements AutoCloseable {
      *
      * @param resource the resource name
      * @return the link to its gateway
+     * @hidden
      */
     public GatewayLink gatewayLink(final String resource) {
         checkGateway();
@@ -759,6 +777,7 @@ public final class FencegateClient implements AutoCloseable {
      * Internal: for callers that supervise the sessions themselves.
      *
      * @return the links to the gateways of all partitions, in order
+     * @hidden
      */
     public List<GatewayLink> gatewayLinks() {
         checkGateway();
@@ -769,6 +788,7 @@ public final class FencegateClient implements AutoCloseable {
      * Internal: gives the thread-safe API access to reads and follows.
      *
      * @return the links that carry them
+     * @hidden
      */
     public FetchLinks fetchLinks() {
         checkGateway();
@@ -779,12 +799,17 @@ public final class FencegateClient implements AutoCloseable {
      * Internal: returns the measured delay of a direct connection.
      *
      * @return the delay, which stays 0 over IPC and through a proxy
+     * @hidden
      */
     public LinkDelay directDelay() {
         return link.delay();
     }
 
-    /** {@return whether a gateway is configured} Internal. */
+    /**
+     * {@return whether a gateway is configured} Internal.
+     *
+     * @hidden
+     */
     public boolean hasGateway() {
         return gateways != null;
     }

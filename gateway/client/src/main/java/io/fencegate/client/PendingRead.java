@@ -16,6 +16,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Internal: a non-blocking read. Several may be in progress at once.
  *
  * <p>Use it on the client's thread.
+ *
+ * @hidden
  */
 public final class PendingRead {
     private final GatewayLink link;

@@ -3,7 +3,11 @@ package io.fencegate.client;
 import io.fencegate.client.session.writer.WriteWindow;
 import java.util.List;
 
-/** Internal: makes the receipts of accepted writes. */
+/**
+ * Internal: makes the receipts of accepted writes.
+ *
+ * @hidden
+ */
 public final class Receipts {
     private Receipts() {}
 

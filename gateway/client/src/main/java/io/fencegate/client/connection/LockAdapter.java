@@ -4,7 +4,11 @@ import io.fencegate.client.connection.engine.lock.Tenure;
 import io.fencegate.client.error.LockLostException;
 import java.util.function.Supplier;
 
-/** Internal: a {@link FencedLock} that Fencegate's integrations adapt to the lock contract of another library. */
+/**
+ * Internal: a {@link FencedLock} that Fencegate's integrations adapt to the lock contract of another library.
+ *
+ * @hidden
+ */
 public abstract class LockAdapter extends FencedLock {
     /**
      * Creates another object for a lock.

@@ -4,7 +4,11 @@ import io.fencegate.core.access.HolderIdentity;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/** Internal: formats a holder's identity for exception messages and the CLI. */
+/**
+ * Internal: formats a holder's identity for exception messages and the CLI.
+ *
+ * @hidden
+ */
 public final class HolderText {
     private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}.:_@/+-]*");
 

@@ -81,6 +81,7 @@ public final class Healer {
      *
      * @param grant any grant
      * @return whether this client has acquired under the grant's client ID
+     * @hidden
      */
     public boolean isOwn(final Grant grant) {
         return grant.clientId() == clientId && handles.hasAcquired();

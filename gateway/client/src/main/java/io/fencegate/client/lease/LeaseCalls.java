@@ -27,6 +27,8 @@ import java.util.function.LongFunction;
  * Internal: implements the sequencer calls of {@link io.fencegate.client.FencegateClient}.
  *
  * <p>Not thread-safe: use it on its client's thread.
+ *
+ * @hidden
  */
 public final class LeaseCalls implements AutoCloseable {
     private final LeaseHandles handles;

@@ -38,7 +38,11 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
         machine.keepShared(lease.grant(), lease.remainingMs(), lease.firstSentNs(), System.nanoTime());
     }
 
-    /** Internal: whether this operation has ended. */
+    /**
+     * Internal: whether this operation has ended.
+     *
+     * @hidden
+     */
     @Override
     public boolean isOver() {
         return !machine.isBusy();

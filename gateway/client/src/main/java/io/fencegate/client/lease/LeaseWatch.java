@@ -56,7 +56,11 @@ public final class LeaseWatch implements LeaseTask, AutoCloseable {
         }
     }
 
-    /** Internal: whether this operation has ended. */
+    /**
+     * Internal: whether this operation has ended.
+     *
+     * @hidden
+     */
     @Override
     public boolean isOver() {
         return isClosed;

@@ -16,6 +16,7 @@ public final class PendingDescribe {
      * @param calls the client's sequencer calls
      * @param clientId the client's id
      * @param resource the resource name
+     * @hidden
      */
     public PendingDescribe(final LeaseCalls calls, final long clientId, final String resource) {
         Refusals.checkName(resource);

@@ -38,7 +38,11 @@ public final class PendingHeal implements LeaseTask {
         }
     }
 
-    /** Internal: whether this operation has ended. */
+    /**
+     * Internal: whether this operation has ended.
+     *
+     * @hidden
+     */
     @Override
     public boolean isOver() {
         return !machine.isBusy();

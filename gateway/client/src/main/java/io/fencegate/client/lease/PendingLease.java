@@ -31,7 +31,11 @@ public final class PendingLease implements LeaseTask {
         }
     }
 
-    /** Internal: whether this operation has ended. */
+    /**
+     * Internal: whether this operation has ended.
+     *
+     * @hidden
+     */
     @Override
     public boolean isOver() {
         return !machine.isBusy();

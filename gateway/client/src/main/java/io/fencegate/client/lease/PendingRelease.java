@@ -28,7 +28,11 @@ public final class PendingRelease implements LeaseTask {
         }
     }
 
-    /** Internal: whether this operation has ended. */
+    /**
+     * Internal: whether this operation has ended.
+     *
+     * @hidden
+     */
     @Override
     public boolean isOver() {
         return !machine.isBusy();

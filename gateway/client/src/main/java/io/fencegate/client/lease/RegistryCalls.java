@@ -14,6 +14,8 @@ import java.util.List;
  * verdict is {@code MALFORMED} below feature level 4, and {@code NOT_ALLOWED} without an operator's rights.
  *
  * <p>Not thread-safe: use it on its client's thread.
+ *
+ * @hidden
  */
 public final class RegistryCalls {
     private final LeaseCalls calls;

@@ -14,6 +14,8 @@ import java.nio.file.attribute.PosixFilePermissions;
  * nothing is checked.
  *
  * <p>Thread-safe.
+ *
+ * @hidden
  */
 public final class SecretFile {
     private static final String OVERRIDE = "FENCEGATE_ALLOW_WORLD_READABLE_SECRETS";

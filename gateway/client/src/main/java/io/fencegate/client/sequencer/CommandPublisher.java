@@ -37,6 +37,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes commands for the sequencer. Each repeat of a command has the same bytes. Used on the client's thread. */
 public final class CommandPublisher {
+    // Every command starts with these two.
+    private static final int CLIENT_ID = MessageHeaderEncoder.ENCODED_LENGTH + AcquireEncoder.clientIdEncodingOffset();
+    private static final int REQUEST_ID =
+            MessageHeaderEncoder.ENCODED_LENGTH + AcquireEncoder.requestIdEncodingOffset();
+
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
     private final UnsafeBuffer after = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
@@ -62,6 +67,8 @@ public final class CommandPublisher {
     /** Sends a command, whose names must be valid. Returns false if the sink did not accept it. */
     public boolean send(final LeaseCommand command, final CommandSink sink) {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encode(command);
+        buffer.putLong(CLIENT_ID, command.clientId(), AcquireEncoder.BYTE_ORDER);
+        buffer.putLong(REQUEST_ID, command.requestId(), AcquireEncoder.BYTE_ORDER);
         SchemaHistory.COMMANDS.stamp(buffer);
         return sink.offer(buffer, 0, length) > 0;
     }
@@ -107,50 +114,40 @@ public final class CommandPublisher {
     }
 
     private int acquire(final LeaseCommand command, final int nameLength) {
-        acquire.wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
+        return acquire.wrapAndApplyHeader(buffer, 0, header)
                 .ttlMs(command.ttlMs())
                 .waitMs(command.waitMs())
-                .putResource(name, 0, nameLength);
-        return acquire.encodedLength();
+                .putResource(name, 0, nameLength)
+                .encodedLength();
     }
 
     private int renew(final LeaseCommand command, final int nameLength) {
-        renew.wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
+        return renew.wrapAndApplyHeader(buffer, 0, header)
                 .token(command.token())
                 .ttlMs(command.ttlMs())
-                .putResource(name, 0, nameLength);
-        return renew.encodedLength();
+                .putResource(name, 0, nameLength)
+                .encodedLength();
     }
 
     private int release(final LeaseCommand command, final int nameLength) {
-        release.wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
+        return release.wrapAndApplyHeader(buffer, 0, header)
                 .token(command.token())
-                .putResource(name, 0, nameLength);
-        return release.encodedLength();
+                .putResource(name, 0, nameLength)
+                .encodedLength();
     }
 
     private int releaseLater(final LeaseCommand command, final int nameLength) {
-        releaseLater
+        return releaseLater
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .token(command.token())
                 .delayMs(command.delayMs())
-                .putResource(name, 0, nameLength);
-        return releaseLater.encodedLength();
+                .putResource(name, 0, nameLength)
+                .encodedLength();
     }
 
     private int describeLastEnd(final LeaseCommand command, final int nameLength) {
         return new DescribeLastEndEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .putResource(name, 0, nameLength)
                 .encodedLength();
     }
@@ -158,8 +155,6 @@ public final class CommandPublisher {
     private int list(final LeaseCommand command, final int prefixLength) {
         final int afterLength = command.after().isEmpty() ? 0 : ResourceName.encode(command.after(), after, 0);
         list.wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .putPrefix(name, 0, prefixLength)
                 .putAfter(after, 0, afterLength);
         return list.encodedLength();
@@ -169,8 +164,6 @@ public final class CommandPublisher {
         final int afterLength = command.after().isEmpty() ? 0 : ResourceName.encode(command.after(), after, 0);
         return new InspectLeasesEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .countMax(command.countMax())
                 .putPrefix(name, 0, prefixLength)
                 .putAfter(after, 0, afterLength)
@@ -180,104 +173,80 @@ public final class CommandPublisher {
     private int listWaiters(final LeaseCommand command, final int nameLength) {
         return new ListWaitersEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .after(command.cursor())
                 .putResource(name, 0, nameLength)
                 .encodedLength();
     }
 
     private int cancelWait(final LeaseCommand command, final int nameLength) {
-        cancelWait
+        return cancelWait
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .waitRequestId(command.referredId())
-                .putResource(name, 0, nameLength);
-        return cancelWait.encodedLength();
+                .putResource(name, 0, nameLength)
+                .encodedLength();
     }
 
     private int revoke(final LeaseCommand command, final int nameLength) {
-        revoke.wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
+        return revoke.wrapAndApplyHeader(buffer, 0, header)
                 .token(command.token())
-                .putResource(name, 0, nameLength);
-        return revoke.encodedLength();
+                .putResource(name, 0, nameLength)
+                .encodedLength();
     }
 
     private int raiseFloor(final LeaseCommand command, final int nameLength) {
-        raiseFloor
+        return raiseFloor
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .proof(command.proven().proof())
                 .token(command.token())
                 .provenClientId(command.proven().clientId())
-                .putResource(name, 0, nameLength);
-        return raiseFloor.encodedLength();
+                .putResource(name, 0, nameLength)
+                .encodedLength();
     }
 
     private int describe(final LeaseCommand command, final int nameLength) {
-        describe.wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
-                .putResource(name, 0, nameLength);
-        return describe.encodedLength();
+        return describe.wrapAndApplyHeader(buffer, 0, header)
+                .putResource(name, 0, nameLength)
+                .encodedLength();
     }
 
     private int watch(final LeaseCommand command, final int prefixLength) {
-        watch.wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
-                .putPrefix(name, 0, prefixLength);
-        return watch.encodedLength();
+        return watch.wrapAndApplyHeader(buffer, 0, header)
+                .putPrefix(name, 0, prefixLength)
+                .encodedLength();
     }
 
     private int changeAccess(final LeaseCommand command, final int prefixLength) {
-        changeAccess
+        return changeAccess
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .revision(command.revision())
                 .allowed((short) (command.isAllowed() ? 1 : 0))
                 .rights((short) command.rule().rights())
                 .principal(command.rule().principal())
-                .putPrefix(name, 0, prefixLength);
-        return changeAccess.encodedLength();
+                .putPrefix(name, 0, prefixLength)
+                .encodedLength();
     }
 
     private int describeAccess(final LeaseCommand command) {
-        describeAccess
+        return describeAccess
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
-                .from(command.from());
-        return describeAccess.encodedLength();
+                .from(command.from())
+                .encodedLength();
     }
 
     private int unwatch(final LeaseCommand command) {
-        unwatch.wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
-                .watchRequestId(command.referredId());
-        return unwatch.encodedLength();
+        return unwatch.wrapAndApplyHeader(buffer, 0, header)
+                .watchRequestId(command.referredId())
+                .encodedLength();
     }
 
     private int describeKeys(final LeaseCommand command) {
-        describeKeys
-                .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId());
-        return describeKeys.encodedLength();
+        return describeKeys.wrapAndApplyHeader(buffer, 0, header).encodedLength();
     }
 
     private int changeKey(final LeaseCommand command) {
         final KeyChange change = command.change();
         changeKey
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .fingerprint(change.fingerprint())
                 .revision(change.revision())
                 .mac(change.mac())
@@ -286,18 +255,12 @@ public final class CommandPublisher {
     }
 
     private int describeLimits(final LeaseCommand command) {
-        describeLimits
-                .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId());
-        return describeLimits.encodedLength();
+        return describeLimits.wrapAndApplyHeader(buffer, 0, header).encodedLength();
     }
 
     private int setGrantDelay(final LeaseCommand command) {
         return new SetGrantDelayEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .remainingMs(command.delayMs())
                 .encodedLength();
     }
@@ -305,8 +268,6 @@ public final class CommandPublisher {
     private int changeLimits(final LeaseCommand command) {
         changeLimits
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .revision(command.limits().revision());
         command.limits().values().forEach((limit, value) -> changeLimits.values(limit.code() - 1, value));
         return changeLimits.encodedLength();
@@ -315,8 +276,6 @@ public final class CommandPublisher {
     private int describeJournals(final LeaseCommand command) {
         return new DescribeJournalsEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .from(command.from())
                 .encodedLength();
     }
@@ -325,8 +284,6 @@ public final class CommandPublisher {
         final JournalEntry journal = command.journalChange().journal();
         return new ChangeJournalsEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .journalId(journal.journalId())
                 .floor(journal.floor())
                 .members(journal.members())
@@ -342,8 +299,6 @@ public final class CommandPublisher {
         final JournalEntry journal = request.journal();
         return new CheckInEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
-                .clientId(command.clientId())
-                .requestId(command.requestId())
                 .mac(command.mac())
                 .journalId(journal.journalId())
                 .floor(journal.floor())

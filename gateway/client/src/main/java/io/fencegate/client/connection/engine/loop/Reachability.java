@@ -14,12 +14,21 @@ public final class Reachability implements Task {
 
     private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private enum State {
+        REACHED,
+
+        /** A server has had no session since {@link #reachedNs}, which is not long enough for an outage. */
+        MISSING,
+
+        /** The outage has been logged, and the observers know of it. */
+        OUTAGE
+    }
+
     private final List<Runnable> observers = new ArrayList<>();
     private final ClientLoop loop;
     private final String description;
     private long reachedNs = System.nanoTime();
-    private boolean wasReached = true;
-    private boolean isOutageReported;
+    private State state = State.REACHED;
 
     /** The server of the reported outage; null if there is none, or the client itself was discarded. */
     private Server reported;
@@ -35,7 +44,7 @@ public final class Reachability implements Task {
     }
 
     public boolean isInOutage() {
-        return loop.locked(() -> isOutageReported || !loop.hasConnected());
+        return loop.locked(() -> state == State.OUTAGE || !loop.hasConnected());
     }
 
     /** Runs library code with the loop's mutex: now, after each change, and when the connection closes. */
@@ -52,26 +61,32 @@ public final class Reachability implements Task {
             return false;
         }
         final Server server = loop.unreachableServer();
-        if (server == null && !loop.hasConnected()) {
-            loop.onConnected();
-            report(null, Level.INFO, "Connected to Fencegate:");
-        } else if (server == null && isOutageReported) {
-            final long outageMs = TimeUnit.NANOSECONDS.toMillis(nowNs - reachedNs);
-            report(null, Level.INFO, "Reconnected to Fencegate: outageMs=" + outageMs);
-            loop.observers().onReconnected();
-        }
-        if (server == null || wasReached) {
+        if (server == null) {
+            onReached(nowNs);
+        } else if (state == State.REACHED) {
+            state = State.MISSING;
             reachedNs = nowNs;
         } else if (nowNs - reachedNs > OUTAGE_MIN_NS + loop.exchangeDelayNs()) {
             reportOutage(server, nowNs);
         }
-        wasReached = server == null;
         return false;
+    }
+
+    private void onReached(final long nowNs) {
+        if (!loop.hasConnected()) {
+            loop.onConnected();
+            report(null, Level.INFO, "Connected to Fencegate:");
+        } else if (state == State.OUTAGE) {
+            final long outageMs = TimeUnit.NANOSECONDS.toMillis(nowNs - reachedNs);
+            report(null, Level.INFO, "Reconnected to Fencegate: outageMs=" + outageMs);
+            loop.observers().onReconnected();
+        }
+        state = State.REACHED;
     }
 
     /** The cause of a proxy's outage can change, as when it returns with a certificate that is not trusted. */
     private void reportOutage(final Server missing, final long nowNs) {
-        if (isOutageReported && nowNs - checkedNs < CHECK_INTERVAL_NS) {
+        if (state == State.OUTAGE && nowNs - checkedNs < CHECK_INTERVAL_NS) {
             return;
         }
         checkedNs = nowNs;
@@ -87,7 +102,7 @@ public final class Reachability implements Task {
 
     private void report(final Server server, final Level level, final String message) {
         loop.log().post(level, ClientLog.Topic.CONNECTION, message + " connection=" + description);
-        isOutageReported = level == Level.WARNING;
+        state = level == Level.WARNING ? State.OUTAGE : State.REACHED;
         reported = server;
         observers.forEach(Runnable::run);
     }
@@ -105,7 +120,8 @@ public final class Reachability implements Task {
 
     @Override
     public void onClientGone(final LossReason reason) {
-        if (!loop.isClosed() && !isOutageReported && loop.hasConnected()) {
+        if (!loop.isClosed() && state != State.OUTAGE && loop.hasConnected()) {
+            reachedNs = state == State.REACHED ? System.nanoTime() : reachedNs;
             report(null, Level.WARNING, "Reconnecting to Fencegate, because " + reason.clause() + ":");
         }
     }
