@@ -26,6 +26,7 @@ import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestCluster;
 import io.fencegate.testsupport.TestNetwork;
+import io.fencegate.transport.link.Sealing;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Field;
@@ -52,6 +53,7 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     private IdlePolicy idleMode = IdlePolicy.SLEEP;
     private int sessionsMax = 20;
     private Credentials credentials = CredentialBook.NONE;
+    private Sealing sealing = Sealing.NONE;
     private final Queue<String> stops = new ConcurrentLinkedQueue<>();
 
     SequencerTestCluster(final int size, final Path directory) {
@@ -75,6 +77,13 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     SequencerTestCluster(final Path directory, final ClusterTimings timings, final Credentials credentials) {
         this(PortFinder.members("localhost", 3), directory, timings, MaintenanceConfig.DEFAULT);
         this.credentials = credentials;
+        startAll();
+    }
+
+    /** Three nodes that seal their datagrams. */
+    SequencerTestCluster(final Path directory, final Sealing sealing) {
+        this(PortFinder.members("localhost", 3), directory, TIMINGS, MaintenanceConfig.DEFAULT);
+        this.sealing = sealing;
         startAll();
     }
 
@@ -138,6 +147,7 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
                         timings,
                         SealKey.Source.of(KEY))
                 .withNode(node -> node.with(ThreadingConfig.of(idleMode)).with(upkeep.withLogBudget(logBudget)))
+                .withNode(node -> node.with(node.topology().with(sealing)))
                 .withTickMs(20)
                 .with(new LoginConfig(sessionsMax, credentials, Principal.ANONYMOUS));
     }
