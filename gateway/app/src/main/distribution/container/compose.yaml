@@ -53,10 +53,10 @@ x-gateway: &gateway
     - trap 'exit 0' TERM; fencegate init --node hostname & wait $$! && exec fencegate gateway --node hostname
 
 services:
-  # Creates the keys and logins at the first start. The proxy gets a copy of its TLS files only.
+  # Creates the keys and logins at the first start. The proxy gets a copy of the seal key and its TLS files only.
   secrets:
     <<: *container
-    entrypoint: [sh, -c, "create-secrets /etc/fencegate proxy && cp -R /etc/fencegate/tls ."]
+    entrypoint: [sh, -c, "create-secrets /etc/fencegate proxy && cp -R /etc/fencegate/seal /etc/fencegate/tls ."]
     network_mode: none
     volumes: ["secrets:/etc/fencegate", "proxy-secrets:/var/lib/fencegate"]
 
@@ -92,6 +92,7 @@ services:
     command: [proxy]
     environment:
       <<: *client-settings
+      FENCEGATE_SEAL_KEY_FILE: /etc/fencegate/seal/seal.key
       FENCEGATE_PROXY_LISTEN: 0.0.0.0:7379
       FENCEGATE_PROXY_LOGIN_REQUIRED: "true"
       FENCEGATE_PROXY_TLS_CERTIFICATE: /etc/fencegate/tls/tls.crt

@@ -1,6 +1,6 @@
 {{/* The Secrets that a role mounts under /etc/fencegate, separated by spaces. */}}
 {{- define "fencegate.secrets" -}}
-{{- if eq .name "proxy" }}{{ if .values.tls.enabled }}tls{{ end }}
+{{- if eq .name "proxy" }}seal{{ if .values.tls.enabled }} tls{{ end }}
 {{- else }}seal{{ if .root.Values.logins.enabled }} credentials logins{{ end }}
 {{- if and (eq .name "server") .root.Values.proxy.replicas .root.Values.proxy.tls.enabled }} tls{{ end }}
 {{- end }}

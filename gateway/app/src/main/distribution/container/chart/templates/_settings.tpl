@@ -19,11 +19,13 @@ proxy.tls.client.ca: /etc/fencegate/tls/ca.crt
 {{- end }}
 {{- end }}
 {{- end }}
+seal.key.file: /etc/fencegate/seal/seal.key
 {{- if ne .name "proxy" }}
 {{- $hosts := splitList " " (include "fencegate.hosts" .) }}
 bind.address: {{ $values.bindAddress | quote }}
-seal.key.file: /etc/fencegate/seal/seal.key
-{{- if $values.logins.enabled }}
+{{- if not $values.logins.enabled }}
+server.insecure: true
+{{- else }}
 client.credentials.file: /etc/fencegate/logins/operator.login
 {{- if ne .name "gateway" }}
 sequencer.credentials.file: /etc/fencegate/credentials/credentials

@@ -1,4 +1,4 @@
-{{- /* A policy up to the rules that differ between roles. The members' own ports have no authentication. */}}
+{{- /* A policy up to the rules that differ between roles. */}}
 {{- define "fencegate.networkPolicy" }}
 ---
 apiVersion: networking.k8s.io/v1

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers that advertise an address which no interface has, in a namespace that translates it to a local one. */
@@ -63,6 +64,24 @@ class BindAddressTest {
             assertEquals(0, list.exitCode(), list.err());
             up.awaitErr("ignoring bind.address for the sequencer's nodes");
             up.awaitErr("ignoring bind.address for the gateways");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sequencer | sequencer.members=127.0.0.1:9000 | sequencer --node=0 --set=bind.address=0.0.0.0
+            sequencer | sequencer.members=10.1.0.1:9000  | up
+            gateway   | gateway.udp.requests=10.1.0.1:9100 gateway.udp.answers=10.1.0.1:9101 | up --nodes=1
+            gateway   | gateway.members=10.1.0.1:9100,@:9110,@:9120 journal.durability=replicated | gateway --node=0
+            """)
+    void noServerListensBeyondLoopbackWithoutLogins(final String role, final String settings, final String command)
+            throws Exception {
+        configure(settings.split(" "));
+        try (FirewalledNetwork network = new FirewalledNetwork(directory, NAT, ADVERTISED)) {
+            final Command refused = start(network, "host", (command + " --set=server.insecure=false").split(" "));
+
+            refused.assertExit(2);
+            refused.await("set " + role + ".credentials.file, or accept the risk with server.insecure=true");
         }
     }
 
@@ -115,6 +134,7 @@ class BindAddressTest {
                 "memory.directory=" + Files.createDirectory(directory.resolve("memory")),
                 "journal.segment.length=1m",
                 "gateway.warmup=0",
+                "server.insecure=true",
                 "client.timeout=60s"));
         Files.write(directory.resolve("config"), lines);
     }

@@ -34,7 +34,12 @@ class ReplyAddressTest {
             ip(server, "link add name wire type veth peer name wire netns " + client.pid());
             configure(server, SERVER);
             configure(client, CLIENT);
-            try (Spawned up = start(server, "up", "--nodes=1", "--set=sequencer.members=" + SERVER + ":13110")) {
+            try (Spawned up = start(
+                    server,
+                    "up",
+                    "--nodes=1",
+                    "--set=server.insecure=true",
+                    "--set=sequencer.members=" + SERVER + ":13110")) {
                 assertTrue(String.valueOf(up.line()).startsWith("READY"), up.err());
 
                 expect(ExitCode.DONE, client, "acquire", "orders", URL);

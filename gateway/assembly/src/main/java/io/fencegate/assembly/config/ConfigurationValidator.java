@@ -129,6 +129,7 @@ public final class ConfigurationValidator {
 
     private static void checkIssuer(final Configuration configuration, final List<String> conflicts) {
         if (configuration.get(Settings.TOKENS_ISSUER).isExternal()
+                && configuration.get(Settings.GATEWAY_MEMBERS).size() < 2
                 && configuration.get(Settings.SEAL_KEY_FILE).isPresent()) {
             final Setting<?> given = ClusterSettings.sourceOf(configuration, Settings.SEAL_KEY_FILE);
             conflicts.add(describe(configuration, Settings.TOKENS_ISSUER) + " has no seals, but "

@@ -282,7 +282,8 @@ public final class Settings {
             "seal.key.file",
             "",
             Readers.optional(Readers.path()),
-            "Seal key file, shared by the sequencer and its gateways (see fencegate keygen). Empty:"
+            "Seal key file, shared by the sequencer, its gateways and its proxies (see fencegate keygen). It seals"
+                    + " grants, and the traffic among them. Empty:"
                     + " fencegate up uses seal.key under --dir, creating it if needed;"
                     + " see seal.required for the other roles.");
 
@@ -290,8 +291,9 @@ public final class Settings {
             "seal.required",
             "true",
             Readers.bool(),
-            "If false, fencegate sequencer and fencegate gateway start without a seal key. Any token then raises a"
-                    + " fence, even a mistyped one or one of another deployment, and locks the holders out.");
+            "If false, fencegate sequencer, gateway and proxy start without a seal key. Their traffic is then neither"
+                    + " authenticated nor encrypted. Any token raises a fence, even a mistyped one or one of another"
+                    + " deployment, and locks the holders out.");
 
     public static final Setting<Boolean> SERVER_INSECURE = new Setting<>(
             "server.insecure",

@@ -144,7 +144,7 @@ public final class GatewayMembers implements LocalGateway {
     }
 
     private void launch(final List<Integer> stopped, final Floor given, final Launch launch) {
-        final SealKey.Source keys = Gateways.keySource(launch.keys(), listener);
+        final SealKey.Source keys = Gateways.keySource(configuration, launch.keys(), listener);
         final Floor floor =
                 launch.isFounding() ? given : launch.checks().beforeStart(configuration, directory, stopped, given);
         final Sealing sealing = StoredSealing.open(configuration, launch.keys(), directory, StoredSealing.Role.GATEWAY);

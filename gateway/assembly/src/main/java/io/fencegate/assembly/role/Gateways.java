@@ -88,7 +88,7 @@ public final class Gateways {
         requireHeap(
                 configuration.get(Settings.GATEWAY_SESSIONS),
                 Runtime.getRuntime().maxMemory());
-        final SealKey.Source source = keySource(keys, listener);
+        final SealKey.Source source = keySource(configuration, keys, listener);
         final GatewayConfig config = config(
                         OwnAddress.awaitOfGateway(configuration, components), directory, aeronDirectory, source)
                 .withCredentials(Admissions.ofGateway(configuration, components));
@@ -143,7 +143,12 @@ public final class Gateways {
     }
 
     /** Returns a gateway's keys, and reports an invalid file now, before the warm-up and recovery, which may be slow. */
-    static SealKey.Source keySource(final Optional<SealKeyFile> keys, final AssemblyListener listener) {
+    static SealKey.Source keySource(
+            final Configuration configuration, final Optional<SealKeyFile> keys, final AssemblyListener listener) {
+        if (configuration.get(Settings.TOKENS_ISSUER).isExternal()) {
+            // Such a gateway has a key only for the traffic among its members.
+            return SealKey.Source.of();
+        }
         final SealKey.Source source = keys.<SealKey.Source>map(file -> new LoggingKeySource(file::live, listener))
                 .orElseGet(SealKey.Source::of);
         source.read();

@@ -7,6 +7,7 @@ import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.assembly.secret.Listening;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.cluster.config.PortReservation;
@@ -93,6 +94,7 @@ public enum MemberAddresses {
                     id,
                     "; this command runs every " + noun + " here: unset " + setting.name() + ", or run `" + role()
                             + " --node` on each host");
+            requireLogins(configuration, members.get(id));
         }
         return members.isEmpty() ? reserve(plan, components) : members;
     }
@@ -111,6 +113,7 @@ public enum MemberAddresses {
         final MemberAddress own = members.get(id);
         members.set(id, own.boundTo(OwnAddress.bindHost(configuration, own.host())));
         requirePorts(members.get(id), id, "");
+        requireLogins(configuration, members.get(id));
         return members;
     }
 
@@ -125,6 +128,14 @@ public enum MemberAddresses {
                 .limit(this == GATEWAY ? plan.gatewayMembers() : plan.sequencerNodes())
                 .map(reserved -> at(host, components.add(reserved).first()))
                 .toList();
+    }
+
+    private void requireLogins(final Configuration configuration, final MemberAddress member) {
+        if (this == SEQUENCER) {
+            Listening.checkSequencer(configuration, member.bindHost());
+        } else {
+            Listening.checkGateway(configuration, member.bindHost());
+        }
     }
 
     /** A member that cannot bind its ports would start, but never join the others. */

@@ -6,6 +6,7 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
+import io.fencegate.assembly.secret.Listening;
 import io.fencegate.client.sequencer.ReplyRoute;
 import io.fencegate.transport.net.HostAddresses;
 import java.io.IOException;
@@ -57,7 +58,7 @@ public final class OwnAddress {
     }
 
     /**
-     * Waits until the names in a single gateway's UDP endpoints resolve.
+     * Waits until the names in a single gateway's UDP endpoints resolve, and checks that it may listen there.
      *
      * @return the configuration, with the endpoints to bind in place of the advertised ones
      * @throws Components.StoppedException if shutdown is requested meanwhile
@@ -69,6 +70,7 @@ public final class OwnAddress {
             if (!endpoint.isEmpty()) {
                 final String host = bindHost(configuration, hostOf(endpoint));
                 final String address = HostAddresses.isFixed(host) ? host : await(host, components);
+                Listening.checkGateway(configuration, address);
                 final boolean isBareIpv6 = address.contains(":") && !address.startsWith("[");
                 local.put(
                         setting,

@@ -255,11 +255,14 @@ public final class Sequencers {
 
     /** This may store that the cluster is sealed, so it follows the decision to start. */
     private List<SequencerConfig> sealed(final List<SequencerConfig> configs) {
-        if (plan.node().isEmpty()) {
+        if (configuration.get(Settings.SEQUENCER_MEMBERS).isEmpty()) {
+            // All nodes run here, on loopback.
             return configs;
         }
         final Sealing sealing = StoredSealing.open(configuration, keys, plan.directory(), StoredSealing.Role.SEQUENCER);
-        return List.of(configs.getFirst().withNode(node -> node.with(topology.with(sealing))));
+        return configs.stream()
+                .map(config -> config.withNode(node -> node.with(topology.with(sealing))))
+                .toList();
     }
 
     private Path driverOf(final int id) {

@@ -52,23 +52,32 @@ public final class SealKeyFile {
     }
 
     /**
-     * Returns the file of a sequencer or gateway that runs by itself. It is empty only if tokens are external, or the
-     * operator has chosen to do without a key.
+     * Returns the file of a sequencer or gateway that runs by itself. It is empty only if tokens are external and no
+     * member is on another host, or if the operator has chosen to do without a key.
      *
      * @throws AssemblyException INVALID if a key is required, and none is configured
      */
     public static Optional<SealKeyFile> ofRole(final Configuration configuration) {
         final Optional<SealKeyFile> keys = configured(configuration);
-        if (keys.isEmpty()
-                && configuration.get(Settings.SEAL_REQUIRED)
-                && !configuration.get(Settings.TOKENS_ISSUER).isExternal()) {
+        if (keys.isPresent() || !configuration.get(Settings.SEAL_REQUIRED)) {
+            return keys;
+        }
+        final boolean isExternal = configuration.get(Settings.TOKENS_ISSUER).isExternal();
+        if (!isExternal || hasRemoteMembers(configuration)) {
             throw new AssemblyException(
                     FailureKind.INVALID,
-                    "seal.key.file is not set, and without a key a wrong token locks every holder out; create one with:"
+                    "seal.key.file is not set, and without a key "
+                            + (isExternal ? "any host can copy the journal" : "a wrong token locks every holder out")
+                            + "; create one with:"
                             + " fencegate keygen FILE, and set seal.key.file to it on every sequencer node and gateway."
                             + " To go on without a key, set seal.required=false");
         }
         return keys;
+    }
+
+    private static boolean hasRemoteMembers(final Configuration configuration) {
+        return configuration.get(Settings.GATEWAY_MEMBERS).stream()
+                .anyMatch(member -> !Listening.isLoopback(member.substring(0, member.lastIndexOf(':'))));
     }
 
     /**

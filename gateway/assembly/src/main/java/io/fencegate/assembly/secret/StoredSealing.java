@@ -49,19 +49,17 @@ public final class StoredSealing implements Sealing {
         }
     }
 
-    private final SealKeyFile file;
+    private final LiveKeys keys;
     private final Path directory;
     private final Role role;
-    private volatile List<SealKey> live;
     private volatile State state;
     private volatile boolean isStored;
 
     private StoredSealing(final SealKeyFile file, final Path directory, final Role role, final State state) {
-        this.file = file;
+        keys = new LiveKeys(file);
         this.directory = directory;
         this.role = role;
         this.state = state;
-        live = file.live();
     }
 
     /**
@@ -118,9 +116,9 @@ public final class StoredSealing implements Sealing {
                 : State.PENDING;
     }
 
-    /** Returns the sealing of a process that is no member, and stores no state. */
+    /** Returns the sealing of a command, whose keys and state never change. */
     public static Sealing fixed(final List<SealKey> keys, final State state) {
-        return Sealing.of(purpose -> derive(keys, purpose), state);
+        return Sealing.of(purpose -> LiveKeys.derive(keys, purpose), state);
     }
 
     @Override
@@ -128,12 +126,7 @@ public final class StoredSealing implements Sealing {
         if (state != State.SEALED && Files.exists(directory.resolve(role.sealedMark()))) {
             state = State.SEALED;
         }
-        try {
-            live = file.live();
-        } catch (final AssemblyException beingReplaced) {
-            // The server keeps its keys, and reports the file where it reloads them for the grants.
-        }
-        return derive(live, purpose);
+        return keys.derive(purpose);
     }
 
     @Override
@@ -152,10 +145,6 @@ public final class StoredSealing implements Sealing {
                 // The node calls this every second.
             }
         }
-    }
-
-    private static List<SecretKey> derive(final List<SealKey> keys, final String purpose) {
-        return keys.stream().map(key -> key.derive(purpose)).toList();
     }
 
     private static boolean hasLog(final Path nodes) {

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /**
  * The host and five UDP ports of a cluster member. Clients use the ingress port. The others carry traffic between
- * members and belong on a private network.
+ * members.
  *
  * <p>Immutable.
  *

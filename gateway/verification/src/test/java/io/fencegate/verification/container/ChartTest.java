@@ -64,13 +64,13 @@ final class ChartTest {
     }
 
     @Test
-    void onlyTheServersGetTheSealKeyAndOnlyTheProxyTheTlsKey() throws Exception {
+    void onlyTheServersGetTheLoginsAndOnlyTheProxyTheTlsKey() throws Exception {
         final List<Node> objects = render("--set secrets.tls=issued");
 
         final List<String> servers = List.of("a-seal", "a-credentials", "a-logins");
         assertEquals(servers, secrets(find(objects, "StatefulSet", "a-sequencer")));
         assertEquals(servers, secrets(find(objects, "StatefulSet", "a-gateway-0")));
-        assertEquals(List.of("issued"), secrets(find(objects, "Deployment", "a-proxy")));
+        assertEquals(List.of("a-seal", "issued"), secrets(find(objects, "Deployment", "a-proxy")));
         assertFalse(objects.stream().anyMatch(object -> object.text("kind").equals("Secret")));
     }
 

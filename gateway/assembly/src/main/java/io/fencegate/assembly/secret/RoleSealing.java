@@ -1,0 +1,67 @@
+package io.fencegate.assembly.secret;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.transport.link.Sealing;
+import io.fencegate.transport.link.Sealing.State;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The sealing of the media drivers of separate roles that belong to no Raft cluster, and so store no state. On a host of
+ * {@code fencegate server}, all drivers have the {@link StoredSealing} of its sequencer node. Stateless.
+ */
+public final class RoleSealing {
+    /** The host of each endpoint in a list of sequencer nodes, or in a gateway's channel. */
+    private static final Pattern HOST = Pattern.compile("=(\\[[^]]+]|[^=,;|:]+):\\d");
+
+    private RoleSealing() {}
+
+    /**
+     * Returns the sealing of a proxy. It is upgraded after its servers, so it sends them nothing in clear unless the
+     * operator holds the feature level.
+     *
+     * @throws ConfigurationException if it would pass on in clear what its clients send over TLS
+     */
+    public static Sealing ofProxy(final Configuration configuration) {
+        if (isLocal(configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS))
+                && isLocal(configuration.get(Settings.CLIENT_GATEWAY_CHANNEL))) {
+            return Sealing.NONE;
+        }
+        final Optional<SealKeyFile> keys = existingKeys(configuration);
+        if (keys.isEmpty()
+                && configuration.get(Settings.PROXY_TLS_CERTIFICATE).isPresent()
+                && configuration.get(Settings.SEAL_REQUIRED)) {
+            throw new ConfigurationException("the proxy has no seal key, so it would send its servers in clear what"
+                    + " its clients send over TLS; set seal.key.file to a copy of the servers' file, or accept the"
+                    + " risk with seal.required=false");
+        }
+        return of(keys, Settings.heldFeatureLevel(configuration).isPresent() ? State.HELD : State.ASSUMED);
+    }
+
+    /** Returns the sealing of a gateway's check-ins, which must also reach a sequencer of 0.5.0. */
+    public static Sealing ofCheckIns(final Configuration configuration, final String sequencerEndpoints) {
+        return isLocal(sequencerEndpoints) ? Sealing.NONE : of(existingKeys(configuration), State.PENDING);
+    }
+
+    /** Returns the sealing of a single gateway's driver, which serves both proxies and direct clients. */
+    public static Sealing ofDriver(final Configuration configuration) {
+        return configuration.get(Settings.GATEWAY_UDP_REQUESTS).isEmpty()
+                ? Sealing.NONE
+                : of(existingKeys(configuration), State.PENDING);
+    }
+
+    private static Sealing of(final Optional<SealKeyFile> keys, final State state) {
+        return keys.map(file -> Sealing.of(new LiveKeys(file)::derive, state)).orElse(Sealing.NONE);
+    }
+
+    /** A host may lack the file that a shared configuration names. */
+    private static Optional<SealKeyFile> existingKeys(final Configuration configuration) {
+        return SealKeyFile.configured(configuration).filter(SealKeyFile::exists);
+    }
+
+    private static boolean isLocal(final String endpoints) {
+        return HOST.matcher(endpoints).results().allMatch(host -> Listening.isLoopback(host.group(1)));
+    }
+}
