@@ -67,14 +67,24 @@ final class FirewalledNetwork implements AutoCloseable {
 
     Command start(final List<String> args) throws IOException {
         NewSequencer.declareFor(args);
+        final List<String> command = FencegateJvm.command();
+        command.addAll(args);
+        return startProgram(command, Keyless.environmentOf(args, Map.of()));
+    }
+
+    /** Starts another program than {@code fencegate}. */
+    Command startProgram(final List<String> program) throws IOException {
+        return startProgram(program, Map.of());
+    }
+
+    private Command startProgram(final List<String> program, final Map<String, String> environment) throws IOException {
         final List<String> command =
                 new ArrayList<>(List.of("nsenter", "--net", "--target", Long.toString(holder.pid())));
-        command.addAll(FencegateJvm.command());
-        command.addAll(args);
+        command.addAll(program);
         final Path log = Files.createTempFile(directory, "command", ".log");
         final ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-        builder.environment().putAll(Keyless.environmentOf(args, Map.of()));
+        builder.environment().putAll(environment);
         final Process process = builder.start();
         processes.add(process);
         return new Command(process, log);

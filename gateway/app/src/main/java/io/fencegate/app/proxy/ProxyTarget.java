@@ -11,6 +11,8 @@ import io.fencegate.assembly.driver.DriverFiles;
 import io.fencegate.assembly.driver.Drivers;
 import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.secret.RoleSealing;
+import io.fencegate.transport.link.Sealing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -32,6 +34,7 @@ final class ProxyTarget {
 
     private final Plan plan;
     private final Components components;
+    private final Sealing sealing;
     private final Supplier<Map<String, String>> source;
 
     /** Null until the servers turn out to share no media driver with their clients. */
@@ -47,6 +50,7 @@ final class ProxyTarget {
         this.plan = plan;
         this.components = components;
         final Configuration configuration = plan.configuration();
+        sealing = RoleSealing.ofProxy(plan);
         final boolean hasSequencer =
                 !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty();
         final String gateway = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
@@ -87,7 +91,7 @@ final class ProxyTarget {
     private String ownDriver() {
         if (ownDriver == null) {
             ownDriver = components
-                    .add(Drivers.launchForProxy(plan.configuration(), plan.directory()))
+                    .add(Drivers.launchForProxy(plan.configuration(), plan.directory(), sealing))
                     .aeronDirectoryName();
             DriverFiles.watchOwn(Path.of(ownDriver), components);
         }

@@ -11,6 +11,7 @@ import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.assembly.secret.RoleSealing;
 import io.fencegate.assembly.threads.DriverThreads;
 import io.fencegate.assembly.threads.PinnedThreads;
 import io.fencegate.assembly.threads.Processors;
@@ -22,10 +23,12 @@ import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.transport.driver.ClockStepGuard;
 import io.fencegate.transport.driver.DriverExecutor;
 import io.fencegate.transport.driver.DriverLogs;
+import io.fencegate.transport.driver.DriverSealing;
 import io.fencegate.transport.driver.server.MemberSendEndpoint;
 import io.fencegate.transport.driver.server.ReservedPortBinder;
 import io.fencegate.transport.driver.server.ValidatingReceiveEndpoint;
 import io.fencegate.transport.heartbeat.Heartbeat;
+import io.fencegate.transport.link.Sealing;
 import io.fencegate.transport.wakeup.LocalDriver;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,6 +81,7 @@ public final class Drivers {
                     .dirDeleteOnShutdown(true)
                     .warnIfDirectoryExists(false);
             MemberSendEndpoint.install(context);
+            DriverSealing.install(context, RoleSealing.ofDriver(configuration));
             ClockStepGuard.install(context);
             ReservedPortBinder.install(context);
             final Optional<DriverLogs.Group> group =
@@ -119,7 +123,13 @@ public final class Drivers {
      * @throws AssemblyException INVALID if there is no space
      */
     public static MediaDriver launchEmbedded(final Configuration configuration) {
-        return launchUntilExit(SharedMemory.of(configuration).command());
+        return launchEmbedded(configuration, Sealing.NONE);
+    }
+
+    /** Like {@link #launchEmbedded(Configuration)}, for a command that has the seal keys. */
+    public static MediaDriver launchEmbedded(final Configuration configuration, final Sealing sealing) {
+        return launchUntilExit(
+                DriverSealing.install(SharedMemory.of(configuration).command(), sealing));
     }
 
     /**
@@ -127,10 +137,12 @@ public final class Drivers {
      *
      * @param directory the data directory
      */
-    public static MediaDriver launchForProxy(final Configuration configuration, final Path directory) {
+    public static MediaDriver launchForProxy(
+            final Configuration configuration, final Path directory, final Sealing sealing) {
         final SharedMemory memory = SharedMemory.of(configuration);
         final MediaDriver.Context context = memory.command(configuration.get(Settings.PROXY_JAVA_CLIENTS));
         ReceiveBuffers.enlarge(context);
+        DriverSealing.install(context, sealing);
         context.sharedThreadFactory(UnusedCounters.freeingBefore(Thread::new, Path.of(context.aeronDirectoryName())));
         final DriverLogs logs = DriverLogs.install(
                 context,
@@ -153,17 +165,17 @@ public final class Drivers {
      *
      * @throws AssemblyException INVALID if there is no space
      */
-    public static MediaDriver launchForCheckIns(final Configuration configuration) {
-        return launchForCheckIns(SharedMemory.of(configuration));
+    public static MediaDriver launchForCheckIns(final Configuration configuration, final Sealing sealing) {
+        return launchForCheckIns(SharedMemory.of(configuration), sealing);
     }
 
-    /** Like {@link #launchForCheckIns(Configuration)} for {@code up}, which leaves small shared memory to its gateways. */
+    /** Like {@link #launchForCheckIns(Configuration, Sealing)} for {@code up}, which leaves small shared memory to its gateways. */
     public static MediaDriver launchForCheckInsOfUp(final Configuration configuration, final Path directory) {
-        return launchForCheckIns(SharedMemory.of(configuration).besideNodes(directory));
+        return launchForCheckIns(SharedMemory.of(configuration).besideNodes(directory), Sealing.NONE);
     }
 
-    private static MediaDriver launchForCheckIns(final SharedMemory memory) {
-        final MediaDriver.Context context = memory.command();
+    private static MediaDriver launchForCheckIns(final SharedMemory memory, final Sealing sealing) {
+        final MediaDriver.Context context = DriverSealing.install(memory.command(), sealing);
         context.sharedThreadFactory(UnusedCounters.freeingBefore(
                 DriverThreads.named(Thread::new, "check-driver"), Path.of(context.aeronDirectoryName())));
         DriverExecutor.threadFactory(context, DriverThreads.named(Thread::new, "check-executor"));

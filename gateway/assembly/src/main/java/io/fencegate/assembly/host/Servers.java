@@ -229,7 +229,7 @@ public final class Servers {
             checks.awaitSequencer(components::checkDuringStartUp);
         }
         if (plan.preset() == Preset.GATEWAY) {
-            RuleFollower.start(plan.configuration(), components);
+            RuleFollower.start(plan, components);
         }
         endpoints.with(Settings.CLIENT_GATEWAY_CHANNEL, gateways.start(launch()));
         checks.startReports();

@@ -11,6 +11,7 @@ import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.role.ServerChecks;
+import io.fencegate.assembly.secret.RoleSealing;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.core.checkin.CheckInRules;
 import io.fencegate.core.checkin.CheckInState;
@@ -21,6 +22,7 @@ import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalIdentity;
+import io.fencegate.transport.link.Sealing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,12 +75,13 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
                 given.get(Settings.SEQUENCER_CREDENTIALS_FILE).isPresent()
                         && given.get(Settings.CLIENT_CREDENTIALS_FILE).isEmpty();
         final Configuration configuration = isUp ? withSequencer(given, lacksLogin ? "" : ownSequencer) : given;
+        endpoints = SequencerRegistry.endpointsOf(configuration);
+        final Sealing sealing = isUp ? Sealing.NONE : RoleSealing.ofCheckIns(plan, endpoints);
         final Function<Configuration, MediaDriver> drivers = isUp
                 ? settings -> Drivers.launchForCheckInsOfUp(settings, plan.directory())
-                : Drivers::launchForCheckIns;
+                : settings -> Drivers.launchForCheckIns(settings, sealing);
         starter = isUp ? Site.Starter.UP : Site.Starter.GATEWAY;
         wait = plan.checkWait().orElse(isUp ? WAIT_OF_UP : WAIT_DEFAULT);
-        endpoints = SequencerRegistry.endpointsOf(configuration);
         registry = new SequencerRegistry(configuration, keys, drivers, listener);
         agent = new CheckInAgent(registry, listener);
     }

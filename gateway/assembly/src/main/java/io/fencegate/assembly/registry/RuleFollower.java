@@ -3,11 +3,13 @@ package io.fencegate.assembly.registry;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.driver.Drivers;
+import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.assembly.secret.RoleSealing;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.LeaseRefusedException;
@@ -21,6 +23,7 @@ import io.fencegate.core.lease.command.CheckInMac;
 import io.fencegate.core.login.RuleRelay;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.transport.link.Sealing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +46,7 @@ public final class RuleFollower implements Agent {
 
     private final SequencerRegistry sequencer;
     private final Optional<SealKeyFile> keys;
+    private final Sealing sealing;
     private final RuleRelay relay;
     private final AssemblyListener listener;
 
@@ -53,23 +57,27 @@ public final class RuleFollower implements Agent {
     private boolean hasRules;
     private boolean hasWarned;
 
-    private RuleFollower(final Configuration configuration, final Components components) {
+    private RuleFollower(final Configuration configuration, final Sealing sealing, final Components components) {
+        this.sealing = sealing;
         relay = components.rules();
         listener = components.listener();
         keys = SealKeyFile.configured(configuration);
-        sequencer = new SequencerRegistry(configuration, keys, Drivers::launchForCheckIns, listener);
+        sequencer = new SequencerRegistry(
+                configuration, keys, settings -> Drivers.launchForCheckIns(settings, sealing), listener);
         sequencer.moveToBackground();
     }
 
     /** Starts polling, if the gateway requires logins and knows a sequencer elsewhere. Call it before its launch. */
-    public static void start(final Configuration configuration, final Components components) {
+    public static void start(final Plan plan, final Components components) {
+        final Configuration configuration = plan.configuration();
         if (components.rules().hasSource()
                 || configuration.get(Settings.GATEWAY_CREDENTIALS_FILE).isEmpty()
                 || SequencerRegistry.endpointsOf(configuration).isEmpty()) {
             return;
         }
         components.rules().supply(null);
-        final RuleFollower follower = new RuleFollower(configuration, components);
+        final Sealing sealing = RoleSealing.ofCheckIns(plan, SequencerRegistry.endpointsOf(configuration));
+        final RuleFollower follower = new RuleFollower(configuration, sealing, components);
         final AgentRunner runner =
                 new AgentRunner(new SleepingMillisIdleStrategy(INTERVAL_MS), follower::onFailure, null, follower);
         AgentRunner.startOnThread(runner, Thread.ofPlatform().daemon().factory());
@@ -93,6 +101,8 @@ public final class RuleFollower implements Agent {
         if (known == RuleSet.NONE && !client.access().hasReadRight()) {
             return RuleSet.NONE;
         }
+        // The sequencer has feature level 8, so rules in clear would be forged.
+        sealing.seal();
         try {
             return readIfChanged(client);
         } catch (final LeaseRefusedException refused) {

@@ -12,6 +12,7 @@ import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.Wait;
+import io.fencegate.assembly.secret.RoleSealing;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
@@ -74,7 +75,11 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
     /** Creates the registry of a command. */
     public SequencerRegistry(
             final Configuration configuration, final Optional<SealKeyFile> keys, final AssemblyListener listener) {
-        this(configuration, keys, Drivers::launchEmbedded, listener);
+        this(
+                configuration,
+                keys,
+                settings -> Drivers.launchEmbedded(settings, RoleSealing.ofRegistry(keys, endpointsOf(configuration))),
+                listener);
     }
 
     /** Creates the registry of a server, whose media driver comes from {@code drivers}. */

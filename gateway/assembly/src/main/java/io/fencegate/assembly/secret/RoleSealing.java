@@ -3,15 +3,14 @@ package io.fencegate.assembly.secret;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.transport.link.Sealing;
 import io.fencegate.transport.link.Sealing.State;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * The sealing of the media drivers of separate roles that belong to no Raft cluster, and so store no state. On a host of
- * {@code fencegate server}, all drivers have the {@link StoredSealing} of its sequencer node. Stateless.
- */
+/** Chooses the sealing of the media drivers that belong to no Raft node. Stateless. */
 public final class RoleSealing {
     /** The host of each endpoint in a list of sequencer nodes, or in a gateway's channel. */
     private static final Pattern HOST = Pattern.compile("=(\\[[^]]+]|[^=,;|:]+):\\d");
@@ -19,12 +18,43 @@ public final class RoleSealing {
     private RoleSealing() {}
 
     /**
-     * Returns the sealing of a proxy. It is upgraded after its servers, so it sends them nothing in clear unless the
+     * Returns the sealing of a proxy. A separate one is upgraded after its servers, so it sends them nothing in clear unless the
      * operator holds the feature level.
      *
      * @throws ConfigurationException if it would pass on in clear what its clients send over TLS
      */
-    public static Sealing ofProxy(final Configuration configuration) {
+    public static Sealing ofProxy(final Plan plan) {
+        return switch (plan.preset()) {
+            case SERVER -> ofHost(plan);
+            case PROXY -> ofSeparateProxy(plan.configuration());
+            default -> Sealing.NONE;
+        };
+    }
+
+    /** Returns the sealing of a gateway's check-ins and polls of the access rules. Feature level 8 seals it for good. */
+    public static Sealing ofCheckIns(final Plan plan, final String sequencer) {
+        if (plan.preset() == Preset.SERVER) {
+            return ofHost(plan);
+        }
+        final Optional<SealKeyFile> keys = existingKeys(plan.configuration());
+        return keys.isEmpty() || isLocal(sequencer)
+                ? Sealing.NONE
+                : StoredSealing.open(plan.configuration(), keys, plan.directory(), StoredSealing.Role.CHECK_INS);
+    }
+
+    /** Returns the sealing of the registry calls of a command or a start, which must also reach a sequencer of 0.5.0. */
+    public static Sealing ofRegistry(final Optional<SealKeyFile> keys, final String sequencer) {
+        return isLocal(sequencer) ? Sealing.NONE : of(keys.filter(SealKeyFile::exists), State.PENDING);
+    }
+
+    /** Returns the sealing of a single gateway's driver, which serves both proxies and direct clients. */
+    public static Sealing ofDriver(final Configuration configuration) {
+        return configuration.get(Settings.GATEWAY_UDP_REQUESTS).isEmpty()
+                ? Sealing.NONE
+                : of(existingKeys(configuration), State.PENDING);
+    }
+
+    private static Sealing ofSeparateProxy(final Configuration configuration) {
         if (isLocal(configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS))
                 && isLocal(configuration.get(Settings.CLIENT_GATEWAY_CHANNEL))) {
             return Sealing.NONE;
@@ -40,16 +70,8 @@ public final class RoleSealing {
         return of(keys, Settings.heldFeatureLevel(configuration).isPresent() ? State.HELD : State.ASSUMED);
     }
 
-    /** Returns the sealing of a gateway's check-ins, which must also reach a sequencer of 0.5.0. */
-    public static Sealing ofCheckIns(final Configuration configuration, final String sequencerEndpoints) {
-        return isLocal(sequencerEndpoints) ? Sealing.NONE : of(existingKeys(configuration), State.PENDING);
-    }
-
-    /** Returns the sealing of a single gateway's driver, which serves both proxies and direct clients. */
-    public static Sealing ofDriver(final Configuration configuration) {
-        return configuration.get(Settings.GATEWAY_UDP_REQUESTS).isEmpty()
-                ? Sealing.NONE
-                : of(existingKeys(configuration), State.PENDING);
+    private static Sealing ofHost(final Plan plan) {
+        return StoredSealing.open(plan.configuration(), plan.directory(), StoredSealing.Role.SEQUENCER);
     }
 
     private static Sealing of(final Optional<SealKeyFile> keys, final State state) {

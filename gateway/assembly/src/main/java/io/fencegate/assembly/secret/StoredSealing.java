@@ -29,15 +29,17 @@ import javax.crypto.SecretKey;
  * of each other's {@link #seal} when they are next asked for keys.
  */
 public final class StoredSealing implements Sealing {
-    /** A server whose peers form a Raft cluster. The two clusters are sealed independently. */
+    /** The kinds of traffic that are sealed independently, because separate roles are upgraded one after the other. */
     public enum Role {
         /** A sequencer node, and its host's control port. */
         SEQUENCER,
         /** A member of a replicated gateway. */
-        GATEWAY;
+        GATEWAY,
+        /** A separate gateway as a client of the sequencer. */
+        CHECK_INS;
 
         private String label() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         private String sealedMark() {
@@ -111,7 +113,7 @@ public final class StoredSealing implements Sealing {
         if (Settings.heldFeatureLevel(configuration).isPresent()) {
             return State.HELD;
         }
-        return Files.exists(directory.resolve(role.assumedMark())) || !hasLog(directory.resolve(role.label()))
+        return Files.exists(directory.resolve(role.assumedMark())) || !hasRun(directory, role)
                 ? State.ASSUMED
                 : State.PENDING;
     }
@@ -145,6 +147,12 @@ public final class StoredSealing implements Sealing {
                 // The node calls this every second.
             }
         }
+    }
+
+    private static boolean hasRun(final Path directory, final Role role) {
+        return role == Role.CHECK_INS
+                ? DataDirectory.hadJournal(directory) || hasRun(directory, Role.GATEWAY)
+                : hasLog(directory.resolve(role.label()));
     }
 
     private static boolean hasLog(final Path nodes) {

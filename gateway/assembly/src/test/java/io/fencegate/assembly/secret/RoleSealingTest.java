@@ -8,6 +8,8 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.Source;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.transport.link.Sealing.State;
 import java.nio.file.Path;
@@ -45,7 +47,7 @@ final class RoleSealingTest {
     @ParameterizedTest
     @ValueSource(strings = {"seal.required=true", "seal.key.file=KEY.missing"})
     void aProxyWithTlsAndRemoteServersNeedsTheKey(final String settings) {
-        final Configuration proxy = proxyOf("127.0.0.1", "192.0.2.1", settings);
+        final Plan proxy = proxyOf("127.0.0.1", "192.0.2.1", settings);
 
         final ConfigurationException refused =
                 assertThrows(ConfigurationException.class, () -> RoleSealing.ofProxy(proxy));
@@ -76,7 +78,7 @@ final class RoleSealingTest {
         }
     }
 
-    private Configuration proxyOf(final String sequencer, final String gateway, final String settings) {
+    private Plan proxyOf(final String sequencer, final String gateway, final String settings) {
         final Path key = directory.resolve("key");
         SealKeyFile.create(key);
         final Map<String, String> values = new HashMap<>(Map.of(
@@ -92,6 +94,6 @@ final class RoleSealingTest {
             final String[] parts = setting.split("=", 2);
             values.put(parts[0], parts[1].replace("KEY", key.toString()));
         }
-        return Configuration.of(Settings.all(), List.of(new Source("test", values)));
+        return Plan.of(Preset.PROXY, Configuration.of(Settings.all(), List.of(new Source("test", values))), directory);
     }
 }

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.secret.StoredSealing.Role;
 import io.fencegate.core.grant.SealKey;
@@ -90,6 +93,19 @@ final class StoredSealingTest {
     }
 
     @Test
+    void theCheckInsOfAGatewayThatHasRunAreSealedOnceItHasSeenTheLevel() {
+        DataDirectory.markJournal(directory);
+        final Sealing checkIns = checkInsOf(plain, directory);
+        assertEquals(State.PENDING, checkIns.state());
+
+        checkIns.seal();
+
+        assertEquals(State.SEALED, checkInsOf(held, directory).state());
+        assertEquals(
+                State.ASSUMED, checkInsOf(plain, directory.resolve("wiped")).state());
+    }
+
+    @Test
     void onlyLiveKeysCountAndAnUnusableFileChangesNothing() throws IOException {
         final Sealing sealing = start(plain);
         final SealKeyFile file = new SealKeyFile(keyFile);
@@ -116,6 +132,10 @@ final class StoredSealingTest {
 
     private Sealing start(final Configuration configuration) {
         return StoredSealing.open(configuration, directory, Role.SEQUENCER);
+    }
+
+    private static Sealing checkInsOf(final Configuration configuration, final Path data) {
+        return RoleSealing.ofCheckIns(Plan.of(Preset.GATEWAY, configuration, data), "0=192.0.2.1:9000");
     }
 
     private void createLog() throws IOException {

@@ -122,11 +122,29 @@ class RollingServerUpgradeIT {
 
         // The last host first returns on the old release, so that an old follower meets new leaders.
         restart(last, released);
+        assertTrue(isUnsealed());
         restart(last, THIS_RELEASE);
 
         // The old clients reconnect once more, under the rules of the newest feature level.
         hosts.awaitNewestFeatureLevel();
+        awaitSealed();
         restart(hosts.leaderOf("sequencer"), THIS_RELEASE);
+
+        // Not even a wiped host that holds the level stays unsealed.
+        hosts.stop(first);
+        IoUtil.delete(hosts.data(first).toFile(), false);
+        hosts.startThisReleaseWith("--set=sequencer.feature.level=" + RELEASED_LEVEL);
+        hosts.start(THIS_RELEASE, "server", first);
+        awaitSealed();
+        everyHolderWrites();
+    }
+
+    private void awaitSealed() {
+        Await.slowlyUntil(() -> !isUnsealed(), () -> String.join("\n", hosts.awaitHealthy()));
+    }
+
+    private boolean isUnsealed() {
+        return String.join("\n", hosts.awaitHealthy()).contains("is not sealed yet");
     }
 
     private void upgradeAndGoBack(final FencegateConnection gate) throws Exception {
@@ -145,6 +163,7 @@ class RollingServerUpgradeIT {
                 FeatureLevel.SUPPORTED > RELEASED_LEVEL,
                 status.contains("the feature level is held at " + RELEASED_LEVEL),
                 status);
+        assertTrue(isUnsealed());
         final String backups = dataAndLogs.resolve("backups").toString();
         Programs.fencegate("", "backup", hosts.data(0).toString(), backups, hosts.configOption());
         Programs.runRelease(checkout, "audit", "--verify", backups);
