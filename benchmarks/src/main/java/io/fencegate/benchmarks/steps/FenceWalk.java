@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * the handle to check next, so no check can begin before the last has ended. The writes have no payload, because its
  * checksum is another step. One thread.
  */
-public final class FenceWalk implements AutoCloseable {
+final class FenceWalk implements AutoCloseable {
     private static final long TOKEN = (1L << 40) | 1;
     private static final long CLIENT = 7;
     private static final long SESSION = 1;
@@ -49,7 +49,7 @@ public final class FenceWalk implements AutoCloseable {
     }
 
     /** Checks a resource's next write, which must be accepted, and returns the handle to check next. */
-    public int check(final int handle) {
+    int check(final int handle) {
         final Verdict verdict = fences.checkWrite(SESSION, write.header(handle, TOKEN, 2, 0), true);
         if (verdict != Verdict.ACCEPTED) {
             throw new WrongResponseException("handle=" + handle + " verdict=" + verdict);
@@ -59,7 +59,7 @@ public final class FenceWalk implements AutoCloseable {
     }
 
     /** Makes so many checks from a handle on, and returns the handle to check next. */
-    public int walk(final int handle, final int steps) {
+    int walk(final int handle, final int steps) {
         int next = handle;
         for (int i = 0; i < steps; i++) {
             next = check(next);

@@ -3,7 +3,7 @@ package io.fencegate.benchmarks.steps;
 import java.util.SplittableRandom;
 
 /** A random cycle through all resources, so that the processor cannot predict the next cache line. */
-public final class RandomWalk {
+final class RandomWalk {
     private static final long SEED = 20_261_123;
 
     private RandomWalk() {}

@@ -10,8 +10,8 @@ import org.slf4j.event.Level;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Passes the libraries' messages to the {@link ServerLog}. Without one, only warnings and errors are shown. */
-public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
-    public LogAppender() {}
+final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
+    LogAppender() {}
 
     @Override
     protected void append(final ILoggingEvent event) {

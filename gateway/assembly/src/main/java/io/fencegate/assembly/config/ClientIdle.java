@@ -8,7 +8,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /** The values of {@code client.idle}: how a command waits for a response. */
-public enum ClientIdle {
+enum ClientIdle {
     /** Spins and yields briefly, then sleeps. */
     BACKOFF(ClientConfig.IDLE_STRATEGIES_DEFAULT),
     /** Sleeps a millisecond between polls. */
@@ -25,7 +25,7 @@ public enum ClientIdle {
     }
 
     /** Returns a supplier that creates a new strategy on each call. */
-    public Supplier<IdleStrategy> strategies() {
+    Supplier<IdleStrategy> strategies() {
         return strategies;
     }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** The thread, timeout and log settings of a replicated gateway's members. */
-public final class MemberSettings {
+final class MemberSettings {
     private final ThreadingConfig threading;
     private final MaintenanceConfig maintenance;
     private final ClusterTimings timings;
@@ -48,7 +48,7 @@ public final class MemberSettings {
      * @param gateway from {@link Gateways#config}, with the directory of the member's own media driver
      * @param floor the token floor if this member creates the journal
      */
-    public MemberConfig config(
+    MemberConfig config(
             final int id,
             final List<MemberAddress> addresses,
             final Path directory,

@@ -9,7 +9,7 @@ import java.util.List;
  * Adds resizes of the sequencer to the plans for a single and for a replicated gateway. Half of them also enter the
  * clock range of tokens. Any thread.
  */
-public final class ResizePlans {
+final class ResizePlans {
     private static final int RESIZES_MAX = 4;
     private static final int REPLICATED_PERCENT = 25;
     private static final int CLOCK_RANGE_PERCENT = 50;
