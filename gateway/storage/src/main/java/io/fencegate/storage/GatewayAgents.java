@@ -326,8 +326,10 @@ public final class GatewayAgents implements AutoCloseable {
     private void startKeys() {
         final Credentials credentials = config.credentials();
         if (sealer.hasKey() || !credentials.book().isEmpty()) {
+            final KeyAgent.Listener listener =
+                    new KeyAgent.Listener(counters::countKeyFailure, eventLoopAgent::onKeyRetired);
             runResting(
-                    new KeyAgent(config.keys(), keys, sealer, credentials, counters::countKeyFailure, errors, clock),
+                    new KeyAgent(config.keys(), keys, sealer, credentials, listener, errors, clock),
                     () -> false,
                     new SleepingMillisIdleStrategy(KeyAgent.IDLE_MS));
         }

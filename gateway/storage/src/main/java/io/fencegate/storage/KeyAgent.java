@@ -11,7 +11,7 @@ import org.agrona.concurrent.NanoClock;
 
 /**
  * Reloads the credentials and the seal keys once a second. Changed keys go to the event loop's sealer, and apply from
- * the next open. If reloading fails, the previous keys stay, so a gateway that has a key never runs without one.
+ * the next open, which the loss of a key forces on every writer. If reloading fails, the previous keys stay, so a gateway that has a key never runs without one.
  *
  * <p>Has its own thread, because reading a file may block.
  */
@@ -26,17 +26,24 @@ final class KeyAgent implements Agent {
     private final SealKey.Source source;
     private final Sealer sealer;
     private final Credentials credentials;
-    private final Runnable onFailure;
+    private final Listener listener;
     private final ErrorHandler errors;
     private final NanoClock clock;
     private List<Long> fingerprints;
     private long reloadedNs;
 
     /**
+     * Called on this agent's thread.
+     *
+     * @param onFailure for each reload that yields no key
+     * @param onRetired once the sealer has lost a key
+     */
+    record Listener(Runnable onFailure, Runnable onRetired) {}
+
+    /**
      * Creates the agent. Its first reload is due in one second.
      *
      * @param keys the sealer's current keys; if there are none, only the credentials are reloaded
-     * @param onFailure called for each reload that yields no key
      * @param errors receives the exception of a failed reload, if there is one
      */
     KeyAgent(
@@ -44,13 +51,13 @@ final class KeyAgent implements Agent {
             final List<SealKey> keys,
             final Sealer sealer,
             final Credentials credentials,
-            final Runnable onFailure,
+            final Listener listener,
             final ErrorHandler errors,
             final NanoClock clock) {
         this.source = source;
         this.sealer = sealer;
         this.credentials = credentials;
-        this.onFailure = onFailure;
+        this.listener = listener;
         this.errors = errors;
         this.clock = clock;
         fingerprints = fingerprints(keys);
@@ -75,9 +82,12 @@ final class KeyAgent implements Agent {
         final List<SealKey> keys = read();
         final List<Long> found = fingerprints(keys);
         if (found.isEmpty()) {
-            onFailure.run();
+            listener.onFailure().run();
         } else if (!found.equals(fingerprints)) {
             sealer.rekey(keys);
+            if (!found.containsAll(fingerprints)) {
+                listener.onRetired().run();
+            }
             fingerprints = found;
         }
     }

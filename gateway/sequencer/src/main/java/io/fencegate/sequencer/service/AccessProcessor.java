@@ -47,6 +47,11 @@ final class AccessProcessor {
         servers.add(sessionId);
     }
 
+    /** The key that a session has shown may have been retired. */
+    void onKeysChanged() {
+        servers.clear();
+    }
+
     void onSessionClosed(final long sessionId) {
         servers.remove(sessionId);
     }

@@ -223,6 +223,7 @@ final class CommandProcessor implements LeaseCommandHandler {
             final LeaseVerdict refusal =
                     table.access().mayOperate(principal) ? keys.change(change, logPosition) : LeaseVerdict.NOT_ALLOWED;
             if (refusal == null) {
+                access.onKeysChanged();
                 responses.onKeys(session, change.clientId(), change.requestId(), keys.live());
             } else {
                 responses.onRefused(session, change.clientId(), change.requestId(), refusal);

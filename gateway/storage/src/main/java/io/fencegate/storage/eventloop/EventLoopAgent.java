@@ -58,6 +58,7 @@ public final class EventLoopAgent implements Agent {
     private final RelayedSessions relayed;
     private volatile boolean isDraining;
     private volatile boolean isDrained;
+    private volatile boolean isKeyRetired;
     private volatile boolean isServing;
     private volatile FenceUsage usage;
     private boolean isReclaiming;
@@ -134,6 +135,11 @@ public final class EventLoopAgent implements Agent {
         dutyCycle.endSessions(SessionEnd.NOT_LEADER);
         switchTo(new RecoveringRules(new RefusalPublisher(target), counters));
         counters.state(EventLoopState.STANDBY);
+    }
+
+    /** Ends all sessions soon, so that every writer must show its seal again. Any thread. */
+    public void onKeyRetired() {
+        isKeyRetired = true;
     }
 
     /** Stops reading requests, but still sends the pending responses, before the gateway closes. Any thread. */
@@ -278,6 +284,11 @@ public final class EventLoopAgent implements Agent {
         counters.relayedSessions(relayed.trunks().streams(), relayed.trunks().streamsMax());
         if (usage != null) {
             counters.fences(usage, isReclaiming);
+        }
+        if (isKeyRetired) {
+            isKeyRetired = false;
+            relayed.resumeAll();
+            dutyCycle.endSessions(SessionEnd.KEY_RETIRED);
         }
         return dutyCycle.checkSessions();
     }

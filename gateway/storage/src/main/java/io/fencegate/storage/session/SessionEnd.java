@@ -18,6 +18,8 @@ public enum SessionEnd {
     SESSION_LIMIT,
     /** The last message of a replay was sent. */
     REPLAYED,
+    /** A seal key was retired, with which the session may have opened resources. */
+    KEY_RETIRED,
     /** The gateway is closing. */
     GATEWAY_CLOSED,
     /** This member of a replicated gateway no longer leads. */

@@ -62,7 +62,10 @@ class KeysTest {
             assertEquals("Opened OPENED", open(alice, THREE));
 
             file = List.of(TWO);
-            Await.until(() -> open(alice, ONE).equals("OpenRefused BAD_SEAL"));
+            Await.until(() -> !alice.answers.isConnected(), () -> "the writer of a retired key loses its session");
+        }
+        try (WireClient alice = fixture.welcomed(WireFixture.ALICE)) {
+            assertEquals("OpenRefused BAD_SEAL", open(alice, ONE));
             assertEquals("OpenRefused BAD_SEAL", open(alice, THREE));
             assertEquals("Opened OPENED", open(alice, TWO));
             assertEquals(
@@ -91,7 +94,7 @@ class KeysTest {
     void whileTheFileCanNotBeReadTheKeysBeforeServe() throws IOException {
         try (WireClient alice = fixture.welcomed(WireFixture.ALICE)) {
             failure = "others may read it";
-            file = List.of(TWO);
+            file = List.of(ONE, TWO);
             Await.until(() -> fixture.gateway.counters().get(GatewayCounter.KEY_FAILURES) > 1);
             assertEquals("OpenRefused BAD_SEAL", open(alice, TWO));
             assertEquals("Opened OPENED", open(alice, ONE));
