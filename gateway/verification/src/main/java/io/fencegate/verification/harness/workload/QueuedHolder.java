@@ -16,8 +16,10 @@ import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.server.Supervisor;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +40,7 @@ public final class QueuedHolder implements WatchListener, LeaseListener {
 
     private final String prefix = "queued-" + UUID.randomUUID() + "/";
     private final Set<Long> watchedTokens = new HashSet<>();
+    private final Map<String, Long> firstTokens = new HashMap<>();
     private final List<Long> pulseTokens = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private final Clients clients;
@@ -157,6 +160,11 @@ public final class QueuedHolder implements WatchListener, LeaseListener {
     public void onEvent(final LeaseEvent event) {
         if (event.revision() <= revision) {
             problems.add("a watch has reported an event twice or out of order: " + event);
+        }
+        final long tokenFirst = firstTokens.computeIfAbsent(event.resource(), name -> event.token());
+        if (event.token() != tokenFirst
+                && (event.resource().endsWith("kept") || event.resource().endsWith("short"))) {
+            problems.add("the library has acquired a lease again by itself: " + event);
         }
         revision = event.revision();
         watchedTokens.add(event.token());
