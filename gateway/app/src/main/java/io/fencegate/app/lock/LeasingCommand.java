@@ -12,6 +12,7 @@ import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.connection.engine.acquire.CommandTenure;
 import io.fencegate.client.error.DeniedException;
+import io.fencegate.client.error.FencedException;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.error.LeaseRefusedException;
@@ -151,10 +152,13 @@ abstract class LeasingCommand extends ClientCommand {
     }
 
     private int onAcquired(final CommandTenure lease, final SignalForwarder signals) {
-        if (lease.isHealed()) {
+        final FencedException refusal = lease.healedRefusal();
+        if (refusal != null) {
+            final String cause = refusal.fenceClientId() == 0
+                    ? "token floor, as happens after a restore, power loss or a reclaim of newer fences"
+                    : "fence, as happens after a sequencer rebuild";
             terminal()
-                    .printNotice("the gateway did not accept the lease's token, as happens after a restore, power"
-                            + " loss, a sequencer rebuild or a reclaim of newer fences; the lease was released"
+                    .printNotice("the lease's token was below the gateway's " + cause + "; the lease was released"
                             + " and acquired again: resource=" + name() + " token="
                             + Formats.token(lease.grant().token()));
         }

@@ -6,6 +6,7 @@ import io.fencegate.client.connection.engine.lock.LockSlot;
 import io.fencegate.client.connection.engine.lock.Waiter;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.error.DeniedException;
+import io.fencegate.client.error.FencedException;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.error.NotReachableException;
@@ -87,9 +88,9 @@ public final class CommandTenure extends LeaseTenure {
         return confirmedUntilNs;
     }
 
-    /** Returns whether the gateway has refused the first grant's token, so that this is its replacement. */
-    public boolean isHealed() {
-        return loop.locked(this::hasTriedHeal);
+    /** Returns the gateway's refusal of the first grant if this lease is its replacement, or else null. */
+    public FencedException healedRefusal() {
+        return loop.locked(this::healCause);
     }
 
     /**

@@ -223,8 +223,9 @@ final class LeaseAcquire {
         }
     }
 
-    boolean hasTriedHeal() {
-        return fenced != null;
+    /** Returns the refusal that started a heal, or null. */
+    FencedException healCause() {
+        return fenced;
     }
 
     /** A rebuilt sequencer issues tokens below the gateway's fence until it is shown the gateway's proof. */

@@ -107,12 +107,12 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
         return loop.timedOut(awaitedServer(), slot.name());
     }
 
-    final boolean hasTriedHeal() {
-        return acquire.hasTriedHeal();
+    final FencedException healCause() {
+        return acquire.healCause();
     }
 
     private State onOpenRefused(final FencegateException refusal, final long nowNs) {
-        if (refusal instanceof FencedException stale && stale.fenceToken() != 0 && !acquire.hasTriedHeal()) {
+        if (refusal instanceof FencedException stale && stale.fenceToken() != 0 && acquire.healCause() == null) {
             // Without a seal key there is no proof to heal with.
             if (stale.proof() == 0 && waiter.mayRetryAfter(stale)) {
                 return State.RELEASING;
