@@ -28,10 +28,18 @@ public final class MountNamespace {
 
     /**
      * The kernel kills all servers when the first process of the PID namespace ends. That is a shell which waits for the
-     * command, because it could not be paused itself.
+     * command, because it could not be paused itself. A JVM has IPv6 only if an interface is up when it starts.
      */
-    private static final List<String> ISOLATED =
-            List.of("--net", "--pid", "--fork", "--kill-child", "--mount-proc", "sh", "-c", "\"$@\"; exit $?", "sh");
+    private static final List<String> ISOLATED = List.of(
+            "--net",
+            "--pid",
+            "--fork",
+            "--kill-child",
+            "--mount-proc",
+            "sh",
+            "-c",
+            "(ip link set lo up && exec \"$@\"); exit $?",
+            "sh");
 
     /** The heap holds the whole history. A performance data file would be named after PID 2 and collide. */
     private static final List<String> ISOLATED_JVM_FLAGS =
@@ -71,8 +79,8 @@ public final class MountNamespace {
     }
 
     /**
-     * Called first by a command that {@link #runIsolated} has started. Makes it end with its parent, creates
-     * {@link #ROOT} and private shared memory, and brings the loopback interface up.
+     * Called first by a command that {@link #runIsolated} has started. Makes it end with its parent, and creates
+     * {@link #ROOT} and private shared memory.
      *
      * @throws CommandException USAGE if it was started in another way
      */
@@ -84,7 +92,6 @@ public final class MountNamespace {
         Shell.run("mount", "-t", "tmpfs", "run", "/run");
         Shell.run("mount", "-t", "tmpfs", "shm", "/dev/shm");
         Shell.run("mkdir", ROOT.toString());
-        Shell.run("ip", "link", "set", "lo", "up");
     }
 
     private static int run(
