@@ -77,7 +77,11 @@ class SealedTrafficTest {
     @Test
     void noPayloadNameOrTicketIsVisibleDuringAFailoverAJournalCopyAndAResize() throws Exception {
         final PacketCapture capture = new PacketCapture(network, directory.resolve("sealed.capture"));
-        final String ticket = run("acquire " + NAME + " --ttl 1h " + overTls()).strip();
+        final String ticket = run("acquire " + NAME + " --ttl 1h " + overTls())
+                .lines()
+                .filter(line -> line.startsWith("fg1."))
+                .findFirst()
+                .orElseThrow();
         final Command reader = start("read " + NAME + " --follow " + overTls());
         final Command writer = start("write " + NAME + " --ticket " + ticket + " " + overTls());
         final Thread load = Thread.ofPlatform().start(() -> feed(writer));
