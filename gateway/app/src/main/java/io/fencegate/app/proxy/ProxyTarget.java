@@ -12,7 +12,6 @@ import io.fencegate.assembly.driver.Drivers;
 import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.secret.RoleSealing;
-import io.fencegate.transport.link.Sealing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -34,11 +33,12 @@ final class ProxyTarget {
 
     private final Plan plan;
     private final Components components;
-    private final Sealing sealing;
     private final Supplier<Map<String, String>> source;
 
     /** Null until the servers turn out to share no media driver with their clients. */
     private String ownDriver;
+
+    private Map<Setting<?>, String> checked = Map.of();
 
     /**
      * Takes the servers of this host. Without any, it takes those of the {@code client.*} settings, or else those of the
@@ -50,7 +50,6 @@ final class ProxyTarget {
         this.plan = plan;
         this.components = components;
         final Configuration configuration = plan.configuration();
-        sealing = RoleSealing.ofProxy(plan);
         final boolean hasSequencer =
                 !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty();
         final String gateway = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
@@ -68,7 +67,7 @@ final class ProxyTarget {
                     .map(Path::toString)
                     .orElseGet(() -> gateway.startsWith("aeron:ipc")
                             ? Drivers.directory(configuration, plan.directory()).toString()
-                            : ownDriver());
+                            : launchDriver(plan));
             source = () -> Map.of(Settings.CLIENT_AERON_DIRECTORY.name(), driver);
         }
     }
@@ -82,19 +81,29 @@ final class ProxyTarget {
                 addresses.put(setting, values.get(setting.name()));
             }
         }
-        if (!values.isEmpty()) {
-            addresses.computeIfAbsent(Settings.CLIENT_AERON_DIRECTORY, _ -> ownDriver());
+        if (values.isEmpty()) {
+            return addresses;
+        }
+        final String driver = addresses.get(Settings.CLIENT_AERON_DIRECTORY);
+        if (driver == null) {
+            addresses.put(
+                    Settings.CLIENT_AERON_DIRECTORY, ownDriver != null ? ownDriver : launchDriver(with(addresses)));
+        } else if (!driver.equals(ownDriver) && !addresses.equals(checked)) {
+            RoleSealing.checkSharedDriver(with(addresses));
+            checked = addresses;
         }
         return addresses;
     }
 
-    private String ownDriver() {
-        if (ownDriver == null) {
-            ownDriver = components
-                    .add(Drivers.launchForProxy(plan.configuration(), plan.directory(), sealing))
-                    .aeronDirectoryName();
-            DriverFiles.watchOwn(Path.of(ownDriver), components);
-        }
+    private Plan with(final Map<Setting<?>, String> addresses) {
+        return plan.withConfiguration(plan.configuration().with(addresses, "the servers"));
+    }
+
+    private String launchDriver(final Plan withServers) {
+        ownDriver = components
+                .add(Drivers.launchForProxy(plan.configuration(), plan.directory(), RoleSealing.ofProxy(withServers)))
+                .aeronDirectoryName();
+        DriverFiles.watchOwn(Path.of(ownDriver), components);
         return ownDriver;
     }
 

@@ -95,12 +95,16 @@ final class HostChecks {
         }
     }
 
-    /** For a host without a log. A new cluster takes the key of its first leader, and then needs it for good. */
+    /**
+     * For a host without a log. A new cluster takes the key of its first leader, and then needs it for good. One host that
+     * agrees suffices here too.
+     */
     static void requireSameSecret(final String fingerprint, final List<StatusReport> others) {
-        final boolean differs = others.stream()
+        final List<String> theirs = others.stream()
                 .map(report -> report.process().getOrDefault("secret", ""))
-                .anyMatch(other -> !other.isEmpty() && !other.equals(fingerprint));
-        if (differs && !fingerprint.isEmpty()) {
+                .filter(other -> !other.isEmpty())
+                .toList();
+        if (!fingerprint.isEmpty() && !theirs.isEmpty() && !theirs.contains(fingerprint)) {
             throw new ConfigurationException(
                     "another host has a different secret file; copy one file to every host, and pass it as --secret");
         }

@@ -2,6 +2,7 @@ package io.fencegate.assembly.restore;
 
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.control.ControlClient;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.registry.Site;
@@ -11,6 +12,7 @@ import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusQuery;
 import io.fencegate.client.connection.address.StatusReport;
+import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.journal.backup.RestoreRecord;
 import java.nio.file.Files;
@@ -105,8 +107,8 @@ public final class OldHostCheck {
             }
         } else if (FloorReport.isRestoring(report)) {
             throw outdated("the cluster is being restored on " + host);
-        } else {
-            requireNoSuccessor(host, report);
+        } else if (showsSuccessor(report)) {
+            throw replacedBy(host, report);
         }
     }
 
@@ -115,18 +117,38 @@ public final class OldHostCheck {
         if (++runs % INTERVAL == 0) {
             final Map<String, StatusReport> reports = reportsOf(queries);
             queries = ask(others());
-            reports.forEach(this::requireNoSuccessor);
+            reports.forEach((host, report) -> {
+                if (showsSuccessor(report) && provesKey(host)) {
+                    throw replacedBy(host, report);
+                }
+            });
         }
     }
 
-    private void requireNoSuccessor(final String host, final StatusReport report) {
+    /**
+     * Anyone at a host's address can send a report, which must not stop a cluster that serves. Only the hosts of
+     * {@code cluster.members} have a control port.
+     */
+    private boolean provesKey(final String host) {
+        final Configuration configuration = site.configuration();
+        if (configuration.get(Settings.CLUSTER_MEMBERS).isEmpty()) {
+            return true;
+        }
+        final List<SealKey> keys =
+                SealKeyFile.configured(configuration).orElseThrow().all();
+        return !new ControlClient(keys, "").statesOf(List.of(host)).isEmpty();
+    }
+
+    private boolean showsSuccessor(final StatusReport report) {
         final long floor = FloorReport.floorOf(report).orElse(0);
-        if (BoundFloor.is(floor)
+        return BoundFloor.is(floor)
                 && !FloorReport.isRestoring(report)
                 && floor > journal.floor().orElse(floor)
-                && sharesKey(site.configuration(), report)) {
-            throw outdated("the cluster was restored, and now runs on " + report.sequencer() + " (asked " + host + ")");
-        }
+                && sharesKey(site.configuration(), report);
+    }
+
+    private AssemblyException replacedBy(final String host, final StatusReport report) {
+        return outdated("the cluster was restored, and now runs on " + report.sequencer() + " (asked " + host + ")");
     }
 
     private AssemblyException outdated(final String evidence) {

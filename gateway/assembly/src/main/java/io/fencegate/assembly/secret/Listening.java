@@ -4,7 +4,9 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -28,6 +30,16 @@ public final class Listening {
         try {
             return InetAddress.getByName(host).isLoopbackAddress();
         } catch (final UnknownHostException unknown) {
+            return false;
+        }
+    }
+
+    /** Returns whether a name or an address is known to be one of this host's. */
+    static boolean isThisHost(final String host) {
+        try {
+            final InetAddress address = InetAddress.getByName(host);
+            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        } catch (final IOException unknown) {
             return false;
         }
     }

@@ -21,6 +21,7 @@ public final class RoleSealing {
      * Returns the sealing of a proxy. A separate one is upgraded after its servers, so it sends them nothing in clear unless the
      * operator holds the feature level.
      *
+     * @param plan whose client settings name the servers
      * @throws ConfigurationException if it would pass on in clear what its clients send over TLS
      */
     public static Sealing ofProxy(final Plan plan) {
@@ -29,6 +30,21 @@ public final class RoleSealing {
             case PROXY -> ofSeparateProxy(plan.configuration());
             default -> Sealing.NONE;
         };
+    }
+
+    /**
+     * Checks a proxy that uses the media driver of another process, in which it is a direct client.
+     *
+     * @param plan whose client settings name the servers
+     * @throws ConfigurationException if it would pass on in clear what its clients send over TLS
+     */
+    public static void checkSharedDriver(final Plan plan) {
+        if (plan.preset() == Preset.PROXY && mustSeal(plan.configuration())) {
+            throw new ConfigurationException(
+                    "the proxy shares a media driver, so it would send a server on another host"
+                            + " in clear what its clients send over TLS; give client.gateway.channel the gateway's UDP ports and"
+                            + " remove client.aeron.directory, or accept the risk with seal.required=false");
+        }
     }
 
     /** Returns the sealing of a gateway's check-ins and polls of the access rules. Feature level 8 seals it for good. */
@@ -60,14 +76,20 @@ public final class RoleSealing {
             return Sealing.NONE;
         }
         final Optional<SealKeyFile> keys = existingKeys(configuration);
-        if (keys.isEmpty()
-                && configuration.get(Settings.PROXY_TLS_CERTIFICATE).isPresent()
-                && configuration.get(Settings.SEAL_REQUIRED)) {
+        if (keys.isEmpty() && mustSeal(configuration)) {
             throw new ConfigurationException("the proxy has no seal key, so it would send its servers in clear what"
                     + " its clients send over TLS; set seal.key.file to a copy of the servers' file, or accept the"
                     + " risk with seal.required=false");
         }
         return of(keys, Settings.heldFeatureLevel(configuration).isPresent() ? State.HELD : State.ASSUMED);
+    }
+
+    private static boolean mustSeal(final Configuration proxy) {
+        final String servers =
+                proxy.get(Settings.CLIENT_SEQUENCER_ENDPOINTS) + "," + proxy.get(Settings.CLIENT_GATEWAY_CHANNEL);
+        return proxy.get(Settings.PROXY_TLS_CERTIFICATE).isPresent()
+                && proxy.get(Settings.SEAL_REQUIRED)
+                && !HOST.matcher(servers).results().allMatch(host -> Listening.isThisHost(host.group(1)));
     }
 
     private static Sealing ofHost(final Plan plan) {

@@ -41,8 +41,8 @@ class HostChecksTest {
 
     @Test
     void anyOtherSecretFileIsRefused() {
-        assertThrows(
-                ConfigurationException.class, () -> HostChecks.requireSameSecret("1", reports("secret", "1", "2")));
+        assertThrows(ConfigurationException.class, () -> HostChecks.requireSameSecret("1", reports("secret", "", "2")));
+        assertDoesNotThrow(() -> HostChecks.requireSameSecret("1", reports("secret", "1", "2")));
         assertDoesNotThrow(() -> HostChecks.requireSameSecret("1", reports("secret", "1", "")));
         assertDoesNotThrow(() -> HostChecks.requireSameSecret("", reports("secret", "2")));
     }

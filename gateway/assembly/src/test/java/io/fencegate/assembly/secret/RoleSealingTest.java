@@ -1,5 +1,6 @@
 package io.fencegate.assembly.secret;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -75,6 +76,23 @@ final class RoleSealingTest {
             assertThrows(AssemblyException.class, () -> SealKeyFile.ofRole(member));
         } else {
             assertEquals(Optional.empty(), SealKeyFile.ofRole(member));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "192.0.2.1, seal.key.file=KEY,   true",
+        "192.0.2.1, seal.required=false, false",
+        "127.0.0.1, seal.key.file=KEY,   false"
+    })
+    void aProxyWithTlsSharesADriverOnlyForServersOnItsHost(
+            final String sequencer, final String settings, final boolean isRefused) {
+        final Plan proxy = proxyOf(sequencer, "127.0.0.1", settings + " client.gateway.channel=aeron:ipc");
+
+        if (isRefused) {
+            assertThrows(ConfigurationException.class, () -> RoleSealing.checkSharedDriver(proxy));
+        } else {
+            assertDoesNotThrow(() -> RoleSealing.checkSharedDriver(proxy));
         }
     }
 

@@ -40,7 +40,10 @@ final class JournalReceiver implements AutoCloseable {
 
     Greeting connect(final InetSocketAddress peer, final long clusterId) throws IOException {
         request(peer, Transfer.MAGIC, clusterId);
-        return new Greeting(in.readLong(), in.readBoolean());
+        final Greeting greeting = new Greeting(in.readLong(), in.readBoolean());
+        // Only a member of this cluster responds.
+        link.followPeersSealing();
+        return greeting;
     }
 
     Partition queryPartition(final InetSocketAddress peer, final long clusterId) throws IOException {
@@ -67,6 +70,7 @@ final class JournalReceiver implements AutoCloseable {
         out.writeBoolean(true);
         out.flush();
         final LogPoint end = Transfer.readPoint(in);
+        link.followPeersSealing();
         receiveFiles(directory);
         return end;
     }

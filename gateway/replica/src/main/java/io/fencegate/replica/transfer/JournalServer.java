@@ -102,6 +102,9 @@ public final class JournalServer implements AutoCloseable {
     }
 
     private void respond(final int magic, final Link link) throws IOException {
+        if (magic != Transfer.END_QUERY) {
+            link.followPeersSealing();
+        }
         if (magic == Transfer.MAGIC) {
             link.timeoutMs(Transfer.READ_TIMEOUT_MS);
             sendJournal(link);

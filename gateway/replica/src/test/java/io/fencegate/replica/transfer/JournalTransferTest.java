@@ -36,6 +36,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.crypto.SecretKey;
 import org.agrona.checksum.Crc32c;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -102,6 +104,39 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
             backup.out().writeLong(CLUSTER_ID);
             backup.out().flush();
             assertThrows(IOException.class, backup.in()::readLong);
+        }
+    }
+
+    @Test
+    void onlyAMemberOfTheSameClusterSealsAnother(@TempDir final Path directory) throws IOException {
+        final AtomicInteger seals = new AtomicInteger();
+        final Sealing held = new Sealing() {
+            @Override
+            public List<SecretKey> keys(final String purpose) {
+                return SEALED.keys(purpose);
+            }
+
+            @Override
+            public State state() {
+                return State.HELD;
+            }
+
+            @Override
+            public void seal() {
+                seals.incrementAndGet();
+            }
+        };
+        final InetSocketAddress address = new InetSocketAddress("localhost", PortFinder.inARow("localhost", 1));
+        try (JournalServer _ = new JournalServer(address, held, new MemberJournalFiles(directory), CLUSTER_ID);
+                JournalReceiver otherPartition = new JournalReceiver(SEALED);
+                JournalReceiver backup = new JournalReceiver(SEALED);
+                JournalReceiver member = new JournalReceiver(SEALED)) {
+            assertThrows(IOException.class, () -> otherPartition.connect(address, CLUSTER_ID + 1));
+            backup.queryEnd(address, CLUSTER_ID);
+            assertEquals(0, seals.get());
+
+            member.connect(address, CLUSTER_ID);
+            assertEquals(1, seals.get());
         }
     }
 

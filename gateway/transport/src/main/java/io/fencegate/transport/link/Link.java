@@ -50,6 +50,7 @@ public final class Link implements AutoCloseable {
     private DataOutputStream out;
     private String purpose = "";
     private SecretKey key;
+    private boolean isPeerSealedForGood;
 
     /** Creates a link that is not connected yet. */
     public Link(final Sealing sealing) {
@@ -121,6 +122,16 @@ public final class Link implements AutoCloseable {
     /** Returns the purpose whose key the peer has proved, or an empty string if the link is not sealed. */
     public String purpose() {
         return purpose;
+    }
+
+    /**
+     * Seals this side for good if the peer is. Call it only once the peer is known to be of the same Raft cluster, because
+     * a deployment's clusters share their keys.
+     */
+    public void followPeersSealing() {
+        if (isPeerSealedForGood) {
+            sealing.seal();
+        }
     }
 
     /** Throws if the link would be refused now, because its key was retired, or the cluster was sealed meanwhile. */
@@ -223,9 +234,7 @@ public final class Link implements AutoCloseable {
         }
         purpose = wanted;
         key = proved.key;
-        if (proved.isSealedForGood) {
-            sealing.seal();
-        }
+        isPeerSealedForGood = proved.isSealedForGood;
     }
 
     private void use(final InputStream input, final Socket output) throws IOException {

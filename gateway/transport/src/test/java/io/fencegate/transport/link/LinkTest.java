@@ -116,7 +116,7 @@ final class LinkTest {
         final Host client = new Host(State.HELD, "own");
         final Host server = new Host(State.HELD, "own");
 
-        echo(connect(client, serve(new Host(peer, "own"))));
+        connect(client, serve(new Host(peer, "own"))).followPeersSealing();
         echo(connect(new Host(peer, "own"), serve(server)));
 
         assertEquals(expected, client.state());
@@ -171,6 +171,7 @@ final class LinkTest {
             while (true) {
                 final String text = link.in().readUTF();
                 link.requireCurrent();
+                link.followPeersSealing();
                 served.add(text);
                 link.out().writeUTF(text);
                 link.out().flush();
