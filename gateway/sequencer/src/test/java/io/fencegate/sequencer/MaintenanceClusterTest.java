@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
+import io.fencegate.cluster.NodeListener.Reason;
 import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.cluster.maintenance.MaintenanceCounters;
 import io.fencegate.cluster.maintenance.NodeState;
@@ -99,6 +100,7 @@ class MaintenanceClusterTest {
             // Either of the others' messages may arrive first.
             checkRefused(
                     cluster.config(follower),
+                    Reason.DIRECTORY_OUTDATED,
                     "has (an outdated directory that lacks log entries it acknowledged|a directory that was rolled back)"
                             + ".*; move the directory away");
 
@@ -190,7 +192,7 @@ class MaintenanceClusterTest {
             IoUtil.delete(config.directory().toFile(), false);
             copy(foreign, config.directory());
             assertEquals(0, strangersHeard(cluster.config(0)));
-            checkRefused(config, "has a directory that belongs to another cluster");
+            checkRefused(config, Reason.CONFIGURATION, "has a directory that belongs to another cluster");
             Await.until(() -> strangersHeard(cluster.config(0)) > 0);
 
             IoUtil.delete(config.directory().toFile(), false);
@@ -231,13 +233,13 @@ class MaintenanceClusterTest {
     }
 
     /** The node of another's, or of an old, directory stops, and says why; the others go on. */
-    private static void checkRefused(final SequencerConfig config, final String fact) {
+    private static void checkRefused(final SequencerConfig config, final Reason expected, final String fact) {
         final Queue<String> stops = new ConcurrentLinkedQueue<>();
         try (SequencerNode node =
                 SequencerNode.launch(config, (id, reason, why, cause) -> stops.add(reason + " " + why))) {
             Await.until(() -> !stops.isEmpty());
             assertTrue(
-                    stops.peek().matches("CONFIGURATION member " + config.node().memberId() + " " + fact + ".*"),
+                    stops.peek().matches(expected + " member " + config.node().memberId() + " " + fact + ".*"),
                     stops::toString);
             assertTrue(node.leadershipTerm() < 0);
         }
