@@ -61,6 +61,10 @@ class RightsTest {
         awaitSuccess(() -> write("shop", "a/1"));
         assertNotAllowed(run("read b/1" + as("shop")));
         assertTrue(run("sequencer access allow app a/ read" + as("admin")).err().contains("feature level 8"));
+        assertFalse(run("status" + gateway).out().contains("without a rule"));
+        succeed("credentials " + secret + " add reader --prefix a/");
+        Await.slowlyUntil(
+                () -> run("status" + gateway).out().contains("can no longer read or write"), () -> "status to warn");
         succeed("backup " + directory.resolve("data") + " " + backups + " --credentials " + secret);
         held.terminate();
         held.awaitExit();
@@ -138,7 +142,7 @@ class RightsTest {
             succeed("credentials " + secret + " retire shop");
 
             // They keep trying for a while, because their login file may be about to change.
-            old.awaitErr("retrying");
+            old.awaitErr("WRONG_CREDENTIALS: the gateway refuses the login");
             watcher.awaitErr("WRONG_CREDENTIALS");
             assertEquals(0, write("renewed", "orders").exitCode());
             assertEquals("record", renewed.line());
@@ -165,6 +169,10 @@ class RightsTest {
         credentials("allow shop --prefix d/");
         credentials("allow shop");
         assertEquals(List.of("shop d/ acquire,watch"), rulesOf("shop"));
+
+        Files.writeString(secret, Files.readString(secret).replaceAll("principal shop:.*\n", ""));
+        credentials("allow shop --prefix e/");
+        assertEquals(List.of("shop e/ acquire,watch"), rulesOf("shop"), "after a removal that left no mark");
 
         credentials("remove shop");
         assertEquals(List.of(), rulesOf("shop"));

@@ -31,7 +31,7 @@ public final class Host {
     /** Null unless the preset is {@code server}, whose servers follow the cluster's host list. */
     private final HostServer cluster;
 
-    private Servers servers;
+    private volatile Servers servers;
 
     /**
      * Starts nothing. A host of a cluster waits until its own name resolves, so that the caller can listen on it.
@@ -78,7 +78,10 @@ public final class Host {
 
     /** Returns the fields of the status report that change while the host runs. */
     public Map<String, String> statusFields() {
-        return cluster == null ? Map.of() : cluster.statusFields();
+        if (cluster != null) {
+            return cluster.statusFields();
+        }
+        return servers == null ? Map.of() : servers.statusFields();
     }
 
     /** Returns the servers of a started host whose members are fixed. */

@@ -337,6 +337,11 @@ public abstract class ClientCommand extends PrintingCommand {
         return target == Target.SEQUENCER ? config.withGateway(null) : config;
     }
 
+    /** Returns whether the client is repeating a login that a server no longer accepts. */
+    protected final boolean isLoginRefused() {
+        return login != null && login.secrets().isRefused();
+    }
+
     /** A command may connect twice, and a pipe can be read only once. */
     private Login login() {
         if (login == null) {

@@ -313,6 +313,7 @@ public final class ReadCommand extends ClientCommand {
         Progress waiting = progress();
         boolean isWaiting = true;
         boolean hasStarted = false;
+        boolean wasRefused = false;
         try {
             final long deadlineNs = System.nanoTime() + timeoutNs();
             while (!shutdown.isRequested()) {
@@ -324,8 +325,16 @@ public final class ReadCommand extends ClientCommand {
                     waiting.close();
                     isWaiting = false;
                     hasStarted = true;
-                } else if (!isConnected.getAsBoolean() && !isWaiting) {
-                    waiting = Progress.start(terminal(), "the gateway is unreachable; retrying");
+                } else if (!isConnected.getAsBoolean() && (!isWaiting || wasRefused != isLoginRefused())) {
+                    if (isWaiting) {
+                        waiting.close();
+                    }
+                    wasRefused = isLoginRefused();
+                    waiting = Progress.start(
+                            terminal(),
+                            wasRefused
+                                    ? "WRONG_CREDENTIALS: the gateway refuses the login; retrying in case the login file changes"
+                                    : "the gateway is unreachable; retrying");
                     isWaiting = true;
                 }
                 if (!hasStarted && deadlineNs - System.nanoTime() < 0) {

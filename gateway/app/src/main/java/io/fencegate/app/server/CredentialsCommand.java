@@ -188,7 +188,7 @@ public final class CredentialsCommand implements Callable<Integer> {
         final CredentialBook table = Files.exists(file) ? Admissions.read(file) : CredentialBook.NONE;
         requireRoom(table, principal);
         final NewLogin login = newLogin(principal);
-        if (tryDropEarlierRules(principal)) {
+        if (table.knows(principal) || tryDropEarlierRules(principal)) {
             store("added", table.with(principal, login.verifier()), login);
         }
     }
@@ -197,15 +197,23 @@ public final class CredentialsCommand implements Callable<Integer> {
     private boolean tryDropEarlierRules(final Principal principal) {
         final RemovalMark mark = new RemovalMark(principal);
         if (!isMarked(principal)) {
-            return true;
+            return sequencerOption().isEmpty() || rights.change(file, access -> dropEarlierRules(principal, access));
         }
         try {
-            return rights.change(file, access -> RightsRequest.dropRules(principal, access));
+            return rights.change(file, access -> dropEarlierRules(principal, access));
         } catch (final CommandException failed) {
             terminal.printNotice("an earlier principal of this name was removed, and its access rules must be deleted"
                     + " first; pass --config or --url. If there is no sequencer, delete the line '" + mark.line()
                     + "' from " + file);
             throw failed;
+        }
+    }
+
+    private void dropEarlierRules(final Principal principal, final AccessCalls access) {
+        for (final AccessRule rule : RightsRequest.dropRules(principal, access)) {
+            terminal.printNotice("deleted an earlier rule of this name: prefix=" + NameText.printable(rule.prefix())
+                    + " rights="
+                    + Right.of(rule.rights()).stream().map(Right::label).collect(Collectors.joining(",")));
         }
     }
 
@@ -260,8 +268,8 @@ public final class CredentialsCommand implements Callable<Integer> {
     }
 
     private void giveRights(final Principal principal, final boolean isNew, final AccessCalls access) {
-        if (isNew && isMarked(principal)) {
-            RightsRequest.dropRules(principal, access);
+        if (isNew) {
+            dropEarlierRules(principal, access);
         }
         final List<AccessRule> own = RightsRequest.rulesOf(principal, access);
         if (prefix == null) {

@@ -49,12 +49,14 @@ final class RightsRequest extends ClientCommand {
                 .toList();
     }
 
-    /** Removes the rules that name a principal. */
-    static void dropRules(final Principal principal, final AccessCalls access) {
+    /** Removes the rules that name a principal, and returns them. */
+    static List<AccessRule> dropRules(final Principal principal, final AccessCalls access) {
         long revision = access.revision();
-        for (final AccessRule rule : rulesOf(principal, access)) {
+        final List<AccessRule> rules = rulesOf(principal, access);
+        for (final AccessRule rule : rules) {
             revision = access.forbid(rule, revision);
         }
+        return rules;
     }
 
     /** Returns whether {@code --json} was given. */

@@ -22,6 +22,7 @@ final class Assessment {
 
     private final List<Server> servers;
     private final SecretFiles secrets;
+    private final Optional<String> ownSecret;
     private final Map<String, List<Server>> clusters;
     private final List<String> outages = new ArrayList<>();
     private final List<String> weaknesses = new ArrayList<>();
@@ -44,6 +45,7 @@ final class Assessment {
     /** {@code ownSecret} is the text of the command's own secret file. */
     Assessment(final List<Server> servers, final Optional<String> ownSecret) {
         secrets = new SecretFiles(servers, ownSecret);
+        this.ownSecret = ownSecret;
         this.servers = List.copyOf(servers);
         clusters = servers.stream()
                 .filter(server -> !server.role().equals(Server.PROXY))
@@ -97,6 +99,7 @@ final class Assessment {
     /** Returns what the operator should know, although it does not keep a host from stopping. */
     List<String> notes() {
         final List<String> notes = new ArrayList<>(secrets.notes());
+        notes.addAll(LosingAccess.notes(servers, ownSecret));
         notes.addAll(HeldLevel.notes(servers));
         notes.addAll(SealedTraffic.notes(clusters));
         servers.stream()

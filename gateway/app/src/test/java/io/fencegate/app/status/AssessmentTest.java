@@ -1,5 +1,11 @@
 package io.fencegate.app.status;
 
+import io.fencegate.assembly.secret.LosingPrincipals;
+import io.fencegate.core.login.LoginVerifier;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.core.access.Right;
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.access.AccessRule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -140,6 +146,30 @@ class AssessmentTest {
                 partly.reasons().subList(1, 3));
         final String withoutFile = new Assessment(servers).reasons().get(2);
         assertTrue(withoutFile.startsWith("the secret file of b:1 has principals=1 hash="), withoutFile);
+    }
+
+    @Test
+    void thePrincipalsThatNoRuleWillLetReadAreNamedBeforeTheLevelRises() {
+        final LoginVerifier verifier = LoginVerifier.ofNobody(new byte[1], new byte[1], LoginVerifier.ITERATIONS_MIN);
+        CredentialBook book = CredentialBook.NONE;
+        for (final String name : List.of("admin", "board", "reader", "shop", "worker")) {
+            book = book.with(new Principal(name), verifier);
+        }
+        final String secret =
+                ClusterSecret.HEADER + "\n" + book.format().replaceAll("(?m)^(?=.)", "principal ");
+        final List<AccessRule> rules = List.of(
+                new AccessRule("admin", "", Right.ALL),
+                new AccessRule("board", "a/", Right.WATCH.bit()),
+                new AccessRule("shop", "a/", Right.ACQUIRE.bit()),
+                new AccessRule("worker", "a/", Right.REVOKE.bit()));
+        final List<Server> servers = cluster(Server.SEQUENCER, 0, "LFF", "abc");
+        report(servers.get(1), secret);
+        servers.get(1).fields().putAll(LosingPrincipals.fieldOf(book, rules));
+
+        final String named = new Assessment(servers, Optional.of(secret)).notes().getFirst();
+        assertTrue(named.contains(": reader,worker;"), named);
+        assertTrue(new Assessment(servers).notes().getFirst().contains(": count=2;"));
+        assertEquals(Map.of(), LosingPrincipals.fieldOf(book, List.of()), "without rules everybody has all rights");
     }
 
     private static void report(final Server server, final String secret) {

@@ -83,6 +83,10 @@ final class HostNodes implements AutoCloseable {
                 && member().filter(member -> member.state() == NodeState.READY).isPresent();
     }
 
+    Map<String, String> statusFields() {
+        return servers.statusFields();
+    }
+
     Optional<SequencerNode> sequencer() {
         return servers.sequencer().flatMap(Sequencers::node);
     }

@@ -95,6 +95,7 @@ public final class HostServer {
     public Map<String, String> statusFields() {
         final Map<String, String> fields = new HashMap<>();
         floor.putInto(fields);
+        Optional.ofNullable(host).flatMap(ClusterHost::nodes).ifPresent(nodes -> fields.putAll(nodes.statusFields()));
         if (host == null || !setup.canChange()) {
             return fields;
         }

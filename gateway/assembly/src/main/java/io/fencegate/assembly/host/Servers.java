@@ -1,5 +1,6 @@
 package io.fencegate.assembly.host;
 
+import java.util.Map;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
@@ -124,6 +125,11 @@ public final class Servers {
     /** Returns the sequencer's nodes here, once the start has validated them. */
     public Optional<Sequencers> sequencer() {
         return Optional.ofNullable(sequencer);
+    }
+
+    /** Returns the servers' fields of the status report. Any thread. */
+    public Map<String, String> statusFields() {
+        return sequencer().map(Sequencers::statusFields).orElse(Map.of());
     }
 
     /** Returns the gateway or its members here, once the start has validated them. With partitions, the first one. */

@@ -239,7 +239,7 @@ public final class Restore {
                 listener.onNotice("warning: the rules name applications that cannot log in: principals="
                         + String.join(",", unknown) + " file=" + file
                         + "; start the hosts with the old cluster's secret"
-                        + " file, or add each with fencegate credentials allow");
+                        + " file, or add each with fencegate credentials FILE add NAME, which keeps its rules");
             }
         });
     }

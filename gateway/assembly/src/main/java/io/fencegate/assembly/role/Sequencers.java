@@ -1,5 +1,8 @@
 package io.fencegate.assembly.role;
 
+import io.fencegate.sequencer.counters.SequencerCounters;
+import io.fencegate.assembly.secret.LosingPrincipals;
+import java.util.Map;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
@@ -178,6 +181,15 @@ public final class Sequencers {
     /** Reports whether the sequencer requires a login. */
     public void reportLogins() {
         Admissions.report(login, components.listener());
+    }
+
+    /** Returns the fields of the status report that warn of the rise to feature level 8. Any thread. */
+    public Map<String, String> statusFields() {
+        return node().map(SequencerNode::counters)
+                .filter(counters -> counters.featureLevel() == FeatureLevel.HELD_MIN)
+                .map(SequencerCounters::operatorState)
+                .map(state -> LosingPrincipals.fieldOf(login.credentials().book(), state.rules()))
+                .orElse(Map.of());
     }
 
     /** Returns the endpoints of all nodes for clients. */

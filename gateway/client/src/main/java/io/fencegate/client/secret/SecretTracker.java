@@ -96,6 +96,11 @@ public final class SecretTracker {
         return source != null && sinceLogin != null && sinceLogin.extendTo(nowNs) < GRACE_NS;
     }
 
+    /** Returns whether a kind of server has refused the login since it last accepted it. */
+    public synchronized boolean isRefused() {
+        return refusals.values().stream().anyMatch(sinceLogin -> sinceLogin.hasStarted);
+    }
+
     /** A series of refusals. A long gap starts a new one, which may belong to the next rotation. */
     private static final class Refusals {
         private boolean hasStarted;
