@@ -93,9 +93,12 @@ class RightsTest {
         up("data", "");
         final String own = " --dir " + directory.resolve("gateway");
         final String driver = readyLineOf(start("driver" + own)).replaceFirst(".*client.aeron.directory=", "");
-        readyLineOf(start("gateway --floor 0 --set seal.key.file=" + secret + " --set gateway.credentials.file="
-                + secret + " --set client.credentials.file=" + login("app") + " --set client.sequencer.endpoints="
-                + sequencer + own));
+        final String command = "gateway --floor 0 --set seal.key.file=" + secret + " --set gateway.credentials.file="
+                + secret + " --set client.sequencer.endpoints=" + sequencer + own;
+        final Spawned withoutLogin = start(command);
+        assertEquals(2, withoutLogin.awaitExit(), withoutLogin.err());
+        assertTrue(withoutLogin.err().contains("check client.credentials.file"), withoutLogin.err());
+        readyLineOf(start(command + " --set client.credentials.file=" + login("app")));
         gateway = " --sequencer " + sequencer + " --gateway aeron:ipc --aeron-dir " + driver;
 
         assertEachChangeIsEnforced();

@@ -1,16 +1,16 @@
 package io.fencegate.app.status;
 
-import io.fencegate.assembly.secret.LosingPrincipals;
-import io.fencegate.core.login.LoginVerifier;
-import io.fencegate.core.login.CredentialBook;
-import io.fencegate.core.access.Right;
-import io.fencegate.core.access.Principal;
-import io.fencegate.core.access.AccessRule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.assembly.config.ClusterSecret;
+import io.fencegate.assembly.secret.LosingPrincipals;
+import io.fencegate.core.access.AccessRule;
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.access.Right;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.core.login.LoginVerifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -155,8 +155,7 @@ class AssessmentTest {
         for (final String name : List.of("admin", "board", "reader", "shop", "worker")) {
             book = book.with(new Principal(name), verifier);
         }
-        final String secret =
-                ClusterSecret.HEADER + "\n" + book.format().replaceAll("(?m)^(?=.)", "principal ");
+        final String secret = ClusterSecret.HEADER + "\n" + book.format().replaceAll("(?m)^(?=.)", "principal ");
         final List<AccessRule> rules = List.of(
                 new AccessRule("admin", "", Right.ALL),
                 new AccessRule("board", "a/", Right.WATCH.bit()),
@@ -166,7 +165,8 @@ class AssessmentTest {
         report(servers.get(1), secret);
         servers.get(1).fields().putAll(LosingPrincipals.fieldOf(book, rules));
 
-        final String named = new Assessment(servers, Optional.of(secret)).notes().getFirst();
+        final String named =
+                new Assessment(servers, Optional.of(secret)).notes().getFirst();
         assertTrue(named.contains(": reader,worker;"), named);
         assertTrue(new Assessment(servers).notes().getFirst().contains(": count=2;"));
         assertEquals(Map.of(), LosingPrincipals.fieldOf(book, List.of()), "without rules everybody has all rights");

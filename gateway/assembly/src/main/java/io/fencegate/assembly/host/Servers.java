@@ -1,6 +1,5 @@
 package io.fencegate.assembly.host;
 
-import java.util.Map;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
@@ -23,6 +22,7 @@ import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.role.Creation;
+import io.fencegate.assembly.role.GatewayMembers;
 import io.fencegate.assembly.role.LocalGateway;
 import io.fencegate.assembly.role.LocalGateways;
 import io.fencegate.assembly.role.MemberAddresses;
@@ -39,6 +39,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -236,6 +237,8 @@ public final class Servers {
         }
         if (plan.preset() == Preset.GATEWAY) {
             RuleFollower.start(plan, components);
+        } else if (plan.preset() == Preset.SERVER) {
+            RuleFollower.standIn(plan, this::isMemberLeading, components);
         }
         endpoints.with(Settings.CLIENT_GATEWAY_CHANNEL, gateways.start(launch()));
         checks.startReports();
@@ -243,6 +246,11 @@ public final class Servers {
         if (usesOtherDriver) {
             DriverFiles.watchShared(Path.of(driverDirectory()), components);
         }
+    }
+
+    private boolean isMemberLeading() {
+        return gateways.first() instanceof GatewayMembers members
+                && members.member().filter(GatewayMember::isLeader).isPresent();
     }
 
     /** Returns once the member may start. With a sequencer, the registry finds an earlier state of its directory. */

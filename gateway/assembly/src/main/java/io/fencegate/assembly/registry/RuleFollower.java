@@ -28,12 +28,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * Polls the access rules for a gateway whose sequencer is in another process. The gateway admits no client until the
+ * Polls the access rules for a gateway that has no current sequencer node in its process. The gateway admits no client until the
  * first poll has succeeded, and keeps the last rules while later ones fail.
  *
  * <p>It has a thread of its own, {@code gate-rules}.
@@ -41,6 +43,10 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 public final class RuleFollower implements Agent {
     private static final long INTERVAL_MS = 500;
     private static final long WARN_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** In an ordinary start a host's own node catches up sooner, and no media driver is launched for a poll. */
+    private static final long FIRST_POLL_DELAY_NS = TimeUnit.SECONDS.toNanos(2);
+
     private static final Duration CALL_WAIT = Duration.ofSeconds(3);
     private static final CheckIn LOOK = CheckIn.look(new JournalEntry(Partition.WHOLE, 0, 0, 0, ""));
 
@@ -48,6 +54,7 @@ public final class RuleFollower implements Agent {
     private final Optional<SealKeyFile> keys;
     private final Sealing sealing;
     private final RuleRelay relay;
+    private final BooleanSupplier isNeeded;
     private final AssemblyListener listener;
 
     /** Forgotten after a failure, because a rebuilt sequencer counts its revisions again. */
@@ -57,8 +64,10 @@ public final class RuleFollower implements Agent {
     private boolean hasRules;
     private boolean hasWarned;
 
-    private RuleFollower(final Configuration configuration, final Sealing sealing, final Components components) {
-        this.sealing = sealing;
+    private RuleFollower(final Plan plan, final BooleanSupplier isNeeded, final Components components) {
+        final Configuration configuration = plan.configuration();
+        this.isNeeded = isNeeded;
+        sealing = RoleSealing.ofCheckIns(plan, SequencerRegistry.endpointsOf(configuration));
         relay = components.rules();
         listener = components.listener();
         keys = SealKeyFile.configured(configuration);
@@ -67,25 +76,61 @@ public final class RuleFollower implements Agent {
         sequencer.moveToBackground();
     }
 
-    /** Starts polling, if the gateway requires logins and knows a sequencer elsewhere. Call it before its launch. */
+    /**
+     * Starts polling for a separate gateway, if it requires logins and knows a sequencer. Call it before its launch.
+     *
+     * @throws AssemblyException INVALID if the sequencer refuses the gateway, which could then serve nobody
+     */
     public static void start(final Plan plan, final Components components) {
-        final Configuration configuration = plan.configuration();
-        if (components.rules().hasSource()
-                || configuration.get(Settings.GATEWAY_CREDENTIALS_FILE).isEmpty()
-                || SequencerRegistry.endpointsOf(configuration).isEmpty()) {
+        if (plan.configuration().get(Settings.GATEWAY_CREDENTIALS_FILE).isEmpty()
+                || SequencerRegistry.endpointsOf(plan.configuration()).isEmpty()) {
             return;
         }
-        components.rules().supply(null);
-        final Sealing sealing = RoleSealing.ofCheckIns(plan, SequencerRegistry.endpointsOf(configuration));
-        final RuleFollower follower = new RuleFollower(configuration, sealing, components);
+        components.rules().expectRules();
+        final RuleFollower follower = new RuleFollower(plan, () -> true, components);
+        try {
+            follower.poll();
+        } catch (final AssemblyException failed) {
+            if (failed.kind() != FailureKind.UNREACHABLE) {
+                follower.onClose();
+                throw new AssemblyException(
+                        FailureKind.INVALID, "the gateway cannot read the access rules: " + failed.getMessage());
+            }
+        }
+        follower.run(components);
+    }
+
+    /**
+     * Starts polling the other hosts whenever a host's member leads before its own sequencer node has caught up, as
+     * while that node copies its log. It ends once that node supplies the rules.
+     */
+    public static void standIn(final Plan plan, final BooleanSupplier isLeading, final Components components) {
+        if (!components.rules().hasOwnRules()) {
+            new RuleFollower(plan, isLeading, components).run(components);
+        }
+    }
+
+    private void run(final Components components) {
         final AgentRunner runner =
-                new AgentRunner(new SleepingMillisIdleStrategy(INTERVAL_MS), follower::onFailure, null, follower);
+                new AgentRunner(new SleepingMillisIdleStrategy(INTERVAL_MS), this::onFailure, null, this);
         AgentRunner.startOnThread(runner, Thread.ofPlatform().daemon().factory());
         components.add(runner);
     }
 
     @Override
     public int doWork() {
+        if (relay.hasOwnRules()) {
+            throw new AgentTerminationException();
+        }
+        if (!hasRules && !isNeeded.getAsBoolean()) {
+            succeededNs = System.nanoTime();
+        } else if (hasRules || System.nanoTime() - succeededNs >= FIRST_POLL_DELAY_NS) {
+            poll();
+        }
+        return 0;
+    }
+
+    private void poll() {
         known = sequencer.withClient(this::read, CALL_WAIT);
         relay.supply(known);
         hasRules = true;
@@ -94,7 +139,6 @@ public final class RuleFollower implements Agent {
             hasWarned = false;
             listener.onBackgroundEvent(Event.info("the gateway has the sequencer's access rules"));
         }
-        return 0;
     }
 
     private RuleSet read(final FencegateClient client) {
@@ -141,6 +185,7 @@ public final class RuleFollower implements Agent {
     private void onFailure(final Throwable cause) {
         known = RuleSet.NONE;
         if (!hasWarned
+                && !relay.hasOwnRules()
                 && System.nanoTime() - succeededNs >= WARN_AFTER_NS
                 && !Thread.currentThread().isInterrupted()) {
             hasWarned = true;

@@ -14,18 +14,26 @@ import java.util.List;
 public final class RuleRelay {
     private volatile RuleSet rules;
     private volatile boolean hasSource;
+    private volatile boolean hasOwnRules;
 
-    /** Returns whether something supplies the rules. */
-    public boolean hasSource() {
-        return hasSource;
+    /** Returns whether a sequencer node of this process has supplied rules. */
+    public boolean hasOwnRules() {
+        return hasOwnRules;
     }
 
-    /** Sets the rules. Null only promises that they will follow. */
-    public void supply(final RuleSet current) {
+    /** Makes the gateways that start from now on wait for rules. */
+    public void expectRules() {
         hasSource = true;
-        if (current != null) {
-            rules = current;
-        }
+    }
+
+    /** Sets the rules of a sequencer in another process, unless a node of this one has supplied any. */
+    public synchronized void supply(final RuleSet current) {
+        rules = hasOwnRules ? rules : current;
+    }
+
+    private synchronized void supplyOwn(final RuleSet current) {
+        rules = current;
+        hasOwnRules = true;
     }
 
     /**
@@ -34,8 +42,11 @@ public final class RuleRelay {
      * @param operator gets the first rule at the first login; or anonymous
      */
     public Credentials ofSequencer(final Credentials logins, final Principal operator) {
-        // A sequencer without logins has no principals to which its rules could apply.
-        supply(logins.book().isEmpty() ? RuleSet.NONE : null);
+        expectRules();
+        if (logins.book().isEmpty()) {
+            // A sequencer without logins has no principals to which its rules could apply.
+            supplyOwn(RuleSet.NONE);
+        }
         final List<AccessRule> first =
                 operator.isNamed() ? List.of(new AccessRule(operator.name(), "", Right.ALL)) : List.of();
         return new Relayed(logins) {
@@ -46,7 +57,7 @@ public final class RuleRelay {
             public synchronized void onRules(final RuleSet reported) {
                 if (reported.revision() > revision) {
                     revision = reported.revision();
-                    supply(revision == 0 ? new RuleSet(0, first) : reported);
+                    supplyOwn(revision == 0 ? new RuleSet(0, first) : reported);
                 }
             }
         };
