@@ -61,6 +61,9 @@ public final class WireLimits {
     /** Longest message to or from the sequencer, in bytes: one fragment of Aeron Cluster at an MTU of 1408. */
     public static final int SEQUENCER_MESSAGE_LENGTH_MAX = 1344;
 
+    /** Longest response that this release's sequencer sends: one fragment at the MTU of a node that seals, 1376. */
+    public static final int SEQUENCER_RESPONSE_LENGTH_MAX = 1312;
+
     /** Length of a cache line, in bytes. */
     public static final int CACHE_LINE_LENGTH = 64;
 

@@ -1,5 +1,6 @@
 package io.fencegate.assembly;
 
+import io.fencegate.transport.driver.DriverSealing;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
@@ -68,6 +69,7 @@ public final class Host {
         // 3. Start the proxy, and place the threads.
         final Optional<String> listen = proxy.map(own -> own.launch(endpoints));
         pinning.map(Pinning::apply).ifPresent(components.listener()::onNotice);
+        DriverSealing.slowCipherNotice().ifPresent(components.listener()::onNotice);
         // 4. Publish the endpoints for commands with the same --dir. The proxy's address is no client setting.
         if (plan.preset().isWholeDeployment()) {
             publish(endpoints);

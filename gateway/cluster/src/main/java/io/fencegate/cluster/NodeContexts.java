@@ -73,6 +73,9 @@ final class NodeContexts {
 
     private static final long COPY_COOL_DOWN_MS = 200;
     private static final long COPY_RESPONSE_TIMEOUT_MS = 1000;
+    /** A node that copies a snapshot receives it in the frames of its recording, which must leave room for sealing. */
+    private static final String SNAPSHOT = "aeron:ipc?alias=snapshot|mtu=" + DriverSealing.MTU_LENGTH;
+
     private static final String UDP = "aeron:udp?term-length=" + TERM_LENGTH;
 
     /**
@@ -195,6 +198,7 @@ final class NodeContexts {
                 .ingressChannel(UDP)
                 .egressChannel(EGRESS)
                 .logChannel(logChannel())
+                .snapshotChannel(SNAPSHOT)
                 .replicationChannel(archiveChannel())
                 .appVersion(APP_VERSION)
                 .fileSyncLevel(config.storage().fileSyncLevel())
@@ -233,7 +237,7 @@ final class NodeContexts {
                 .clusterDir(directories.cluster())
                 .markFileDir(directories.run())
                 .clusteredService(service)
-                .snapshotChannel("aeron:ipc?alias=snapshot|term-length=" + TERM_LENGTH_SNAPSHOT)
+                .snapshotChannel(SNAPSHOT + "|term-length=" + TERM_LENGTH_SNAPSHOT)
                 .serviceName(config.role().name() + "-" + config.memberId())
                 .appVersion(APP_VERSION)
                 .epochClock(clock)

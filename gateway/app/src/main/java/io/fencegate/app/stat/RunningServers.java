@@ -1,5 +1,6 @@
 package io.fencegate.app.stat;
 
+import io.fencegate.transport.driver.DriverSealing;
 import io.aeron.AeronCounters;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.fencegate.app.cli.CommandException;
@@ -209,6 +210,9 @@ final class RunningServers {
             counters.forEach((typeId, key, label, value) -> {
                 if (typeId == AeronCounters.DRIVER_SYSTEM_COUNTER_TYPE_ID) {
                     put(system, key.getInt(0), value);
+                } else if (typeId == DriverSealing.DROPPED_TYPE_ID) {
+                    gateway.put("datagramsDropped", value);
+                    gateway.markMonotonic("datagramsDropped");
                 }
             });
             counters.forEachError((count, error) -> system.add("errorLog", error, count));

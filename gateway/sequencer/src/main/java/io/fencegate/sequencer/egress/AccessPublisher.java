@@ -24,7 +24,7 @@ public final class AccessPublisher {
 
     /** The number of maximum-length rules that fit in one fragment. */
     public static final int RULES_PER_PAGE_MAX =
-            (WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX - HEAD_LENGTH) / RULE_LENGTH_MAX;
+            (WireLimits.SEQUENCER_RESPONSE_LENGTH_MAX - HEAD_LENGTH) / RULE_LENGTH_MAX;
 
     private final EgressBuffer out = new EgressBuffer();
     private final AccessEncoder encoder = new AccessEncoder();

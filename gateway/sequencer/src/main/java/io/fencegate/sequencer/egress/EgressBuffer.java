@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class EgressBuffer {
     private static final int OFFER_ATTEMPTS = 3;
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_RESPONSE_LENGTH_MAX]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
 
     UnsafeBuffer buffer() {

@@ -17,7 +17,7 @@ public final class PagePublisher implements LeaseVisitor {
     private static final int LAST_LENGTH_MAX = NAME_LENGTH_BYTES + WireLimits.NAME_LENGTH_MAX;
 
     /** The maximum number of leases in a page, reached when all names have the minimum length. */
-    public static final int LEASES_MAX = (WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX
+    public static final int LEASES_MAX = (WireLimits.SEQUENCER_RESPONSE_LENGTH_MAX
                     - WireLimits.HEADER_LENGTH
                     - LeasesEncoder.BLOCK_LENGTH
                     - LeasesEncoder.LeaseEncoder.sbeHeaderSize()

@@ -23,7 +23,7 @@ public final class RegistryPublisher {
 
     /** The number of maximum-length entries that fit in one fragment. */
     public static final int ENTRIES_PER_PAGE_MAX =
-            (WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX - HEAD_LENGTH) / ENTRY_LENGTH_MAX;
+            (WireLimits.SEQUENCER_RESPONSE_LENGTH_MAX - HEAD_LENGTH) / ENTRY_LENGTH_MAX;
 
     private static final JournalEntry NO_ENTRY = new JournalEntry(Partition.WHOLE, 0, 0, 0, "");
 

@@ -44,8 +44,8 @@ class EgressPublisherTest {
 
         final UnsafeBuffer message = offered.get(0);
         final int entryLength = 28 + 2 + nameLength;
-        assertTrue(message.capacity() <= WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX);
-        assertTrue(message.capacity() + entryLength > WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX);
+        assertTrue(message.capacity() <= WireLimits.SEQUENCER_RESPONSE_LENGTH_MAX);
+        assertTrue(message.capacity() + entryLength > WireLimits.SEQUENCER_RESPONSE_LENGTH_MAX);
         final LeasesDecoder leases = new LeasesDecoder().wrapAndApplyHeader(message, 0, new MessageHeaderDecoder());
         assertEquals(8, leases.requestId());
         assertEquals(1, leases.more());

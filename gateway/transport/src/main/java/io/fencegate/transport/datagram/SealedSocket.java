@@ -85,6 +85,11 @@ public final class SealedSocket {
         new Session(keys.getLast(), hello, false).tryOpen(buffers.sealed, 0, 1 + OVERHEAD, buffers.opened, 0);
     }
 
+    /** Returns whether the system has OpenSSL. Without it, each datagram allocates. */
+    public static boolean usesOpenSsl() {
+        return OpenSslGcm.isAvailable();
+    }
+
     /** Returns whether a datagram claims to be sealed. If so, pass it to {@link #open}. */
     public static boolean isSealed(final DirectBuffer datagram, final int length) {
         return Header.isSealed(datagram, 0, length);

@@ -1,5 +1,8 @@
 package io.fencegate.transport.driver;
 
+import org.agrona.concurrent.status.CountersManager;
+import org.agrona.concurrent.status.AtomicCounter;
+import java.util.Optional;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.transport.datagram.SealedSocket;
@@ -31,6 +34,12 @@ import org.agrona.concurrent.SystemNanoClock;
  * <p>Thread-safe.
  */
 public final class DriverSealing implements SealingPolicy {
+    /** The driver's counter of dropped datagrams, for other processes. It exists once the driver has a subscription. */
+    public static final int DROPPED_TYPE_ID = 5294;
+
+    /** The MTU at which a sealed datagram is as long as a plain one at Aeron's default. */
+    public static final int MTU_LENGTH = Configuration.MTU_LENGTH_DEFAULT - SealedSocket.OVERHEAD;
+
     private static final String PURPOSE = "datagram";
     private static final long RELOAD_INTERVAL_MS = 1000;
 
@@ -47,6 +56,8 @@ public final class DriverSealing implements SealingPolicy {
 
     private volatile List<SecretKey> keys;
     private volatile Set<InetAddress> otherMembers = Set.of();
+
+    private volatile AtomicCounter exported;
 
     // Guarded by this.
     private int socketCount;
@@ -68,7 +79,8 @@ public final class DriverSealing implements SealingPolicy {
 
     /**
      * Seals a driver that is not launched yet, unless there is no key, and returns its context. The driver must have
-     * Fencegate's send endpoints, and receive endpoints that validate.
+     * Fencegate's send endpoints, and receive endpoints that validate. Its MTU is lowered by the overhead of
+     * sealing, so that no datagram grows.
      *
      * @param memberStreams the IDs that streams among the members can have
      * @param otherMembers returns the addresses that belong to other members, and not to this one; it may block
@@ -91,7 +103,15 @@ public final class DriverSealing implements SealingPolicy {
             }
         }
         INSTALLED.put(context, new DriverSealing(sealing, memberStreams, otherMembers));
-        return context;
+        return context.mtuLength(context.mtuLength() - SealedSocket.OVERHEAD);
+    }
+
+    /** Returns a notice for the operator if this process seals datagrams without OpenSSL. */
+    public static Optional<String> slowCipherNotice() {
+        return INSTALLED.isEmpty() || SealedSocket.usesOpenSsl()
+                ? Optional.empty()
+                : Optional.of("cannot load OpenSSL's libcrypto, so datagrams are sealed with the JDK's AES-GCM, which is"
+                        + " slower and allocates for each one; install OpenSSL 3");
     }
 
     /** Returns a driver's sealing, or null if it has none. */
@@ -142,6 +162,16 @@ public final class DriverSealing implements SealingPolicy {
     @Override
     public void onDropped() {
         dropped.incrementAndGet();
+        if (exported != null) {
+            exported.increment();
+        }
+    }
+
+    /** Adds the counter of {@link #DROPPED_TYPE_ID}, unless it exists. Only the driver's conductor may call it. */
+    void export(final CountersManager counters) {
+        if (exported == null) {
+            exported = counters.newCounter("sealed datagrams dropped", DROPPED_TYPE_ID);
+        }
     }
 
     /** Returns the state for an open socket of the driver's sender or receiver. Call {@link #onClosed} after its use. */

@@ -1,5 +1,6 @@
 package io.fencegate.transport.driver;
 
+import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannelTransport;
 import io.aeron.logbuffer.FrameDescriptor;
@@ -36,11 +37,13 @@ public final class SealedReceiver {
 
     private record Socket(DatagramChannel channel, SealedSocket sealed) {}
 
+    /** Called by the driver's conductor. */
     public SealedReceiver(
-            final DriverSealing sealing, final ReceiveChannelEndpoint endpoint, final ErrorHandler errors) {
+            final DriverSealing sealing, final ReceiveChannelEndpoint endpoint, final MediaDriver.Context context) {
         this.sealing = sealing;
         this.endpoint = endpoint;
-        this.errors = errors;
+        errors = context.countedErrorHandler();
+        sealing.export(context.countersManager());
     }
 
     /** Adds a socket that is open. One with a control address sends first, so it begins the handshake. */

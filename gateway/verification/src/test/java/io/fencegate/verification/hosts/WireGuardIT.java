@@ -18,7 +18,7 @@ class WireGuardIT {
     @Test
     @Timeout(value = 14, unit = TimeUnit.MINUTES)
     @Tag("full")
-    void theClustersServeThroughTunnelsThatFitTheClientsDatagrams() {
+    void theClustersServeThroughTunnelsWithoutFragments() {
 
         // The split passes only if the link that it cuts is the one that carries the tunnels.
         final ChaosRun run = ChaosRun.pass(
@@ -31,7 +31,7 @@ class WireGuardIT {
 
         assertTrue(run.out().contains(" network=wireguard "), run::toString);
         assertTrue(run.summary().get("tunnelKiB") > 100, run::toString);
-        assertEquals(0, run.summary().get("clientFragments"));
+        assertEquals(0, run.summary().get("ipFragments"));
         assertTrue(run.summary().get("acknowledged") > 100, run::toString);
     }
 }

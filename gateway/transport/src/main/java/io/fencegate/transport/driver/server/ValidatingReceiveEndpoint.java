@@ -70,7 +70,7 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
             final MediaDriver.Context context) {
         super(channel, dispatcher, statusIndicator, context);
         sealing = DriverSealing.of(context);
-        sealed = sealing == null ? null : new SealedReceiver(sealing, this, errorHandler);
+        sealed = sealing == null ? null : new SealedReceiver(sealing, this, context);
         sources = new StreamSources(context.nanoClock(), context.imageLivenessTimeoutNs(), this::isSealingRequired);
         reader = new DataReader(this, context, super::receive);
         dropped = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.agrona.concurrent.status.CountersReader;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
@@ -12,7 +13,6 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
-import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
@@ -70,11 +70,13 @@ class SealedDriversTest {
         assertEquals(List.of(), errors);
     }
 
-    @Test
-    void theNetworkSeesOnlySealedDatagramsThatFitIntoAnIpv6Packet() throws IOException {
+    /** A log of 0.5.0 names its MTU. */
+    @ParameterizedTest
+    @CsvSource({"'', 1408", "|mtu=1408, 1440"})
+    void theNetworkSeesOnlySealedDatagramsOfABoundedLength(final String mtu, final int lengthMax) throws IOException {
         final Relay relay = add(new Relay(port));
         final Subscription input = new Host(State.SEALED).subscribe(endpoint, CONSENSUS);
-        final Publication output = new Host(State.SEALED).publish(relay.endpoint(), CONSENSUS);
+        final Publication output = new Host(State.SEALED).publish(relay.endpoint() + mtu, CONSENSUS);
 
         assertDelivers(output, input, SECRET.repeat(1500));
 
@@ -86,8 +88,7 @@ class SealedDriversTest {
         }
         final int longest =
                 capture.stream().mapToInt(bytes -> bytes.length).max().orElseThrow();
-        assertEquals(Configuration.mtuLength() + SealedSocket.OVERHEAD, longest);
-        assertTrue(longest + 48 <= 1500);
+        assertEquals(lengthMax, longest);
     }
 
     @Test
@@ -106,6 +107,10 @@ class SealedDriversTest {
 
         Await.until(() -> server.dropped() == 4 && sender.dropped() == 4, () -> server + " " + sender);
         assertDelivers(output, input, "the next message");
+        final CountersReader counters = server.aeron.countersReader();
+        final int exported = counters.findByTypeIdAndRegistrationId(
+                DriverSealing.DROPPED_TYPE_ID, CountersReader.DEFAULT_REGISTRATION_ID);
+        assertEquals(4, counters.getCounterValue(exported));
     }
 
     @Test

@@ -186,11 +186,7 @@ public final class Network {
         throttled.clear();
     }
 
-    /**
-     * Describes the network and its traffic in a summary.
-     * In tunnels, an IP fragment from a client is a VIOLATION. Those from hosts are not, because sealed datagrams are longer
-     * than a tunnel on a link of 1,500 bytes can carry.
-     */
+    /** Describes the network and its traffic in a summary. In tunnels, an IP fragment is a VIOLATION. */
     public void check(final ResultLine summary) {
         final long fragments = IntStream.concat(IntStream.range(0, added), IntStream.of(CLIENTS))
                 .mapToLong(Network::fragmentsOf)
@@ -200,10 +196,7 @@ public final class Network {
                 .with("ipFragments", fragments);
         if (tunnels != null) {
             summary.with("tunnelKiB", tunnels.bytesReceived() >> 10);
-            final long ofClients = fragmentsOf(CLIENTS);
-            summary.with("clientFragments", ofClients);
-            Checks.require(
-                    ofClients == 0, () -> "the clients' datagrams exceeded the tunnels' MTU: fragments=" + ofClients);
+            Checks.require(fragments == 0, () -> "datagrams exceeded the tunnels' MTU: fragments=" + fragments);
         }
     }
 
