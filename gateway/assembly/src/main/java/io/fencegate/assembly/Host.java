@@ -1,6 +1,5 @@
 package io.fencegate.assembly;
 
-import io.fencegate.transport.driver.DriverSealing;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
@@ -14,6 +13,7 @@ import io.fencegate.assembly.plan.Role;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.threads.Pinning;
+import io.fencegate.transport.driver.DriverSealing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.fencegate.app.stat;
 
-import io.fencegate.transport.driver.DriverSealing;
 import io.aeron.AeronCounters;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.fencegate.app.cli.CommandException;
@@ -16,6 +15,7 @@ import io.fencegate.assembly.driver.SharedMemory;
 import io.fencegate.storage.GatewayErrors;
 import io.fencegate.storage.eventloop.EventLoopState;
 import io.fencegate.storage.eventloop.GatewayCounter;
+import io.fencegate.transport.driver.DriverSealing;
 import io.fencegate.transport.heartbeat.Heartbeat;
 import java.io.IOException;
 import java.nio.file.Files;

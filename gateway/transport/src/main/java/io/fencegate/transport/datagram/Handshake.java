@@ -99,6 +99,11 @@ final class Handshake {
         return message(Header.CONFIRM, nonce(welcome), number(welcome), value(welcome), List.of(key));
     }
 
+    /** Returns the serial number of a {@code CONFIRM}, which rises with each handshake of a responder. */
+    static long serial(final byte[] confirm) {
+        return number(confirm);
+    }
+
     /** Returns true, and only once, if a {@code CONFIRM} has a cookie that this socket gave to its source. */
     boolean tryRedeem(final byte[] confirm, final InetSocketAddress source) {
         final long serial = number(confirm);

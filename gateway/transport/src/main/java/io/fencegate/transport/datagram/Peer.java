@@ -23,6 +23,9 @@ final class Peer {
     /** The {@code HELLO} that awaits its {@code WELCOME}, or null. */
     byte[] hello;
 
+    /** The serial number of the cookie with which a responder has begun the current session. */
+    long serial = -1;
+
     long helloNs;
     boolean needsRenewal;
 

@@ -267,11 +267,15 @@ public final class SealedSocket {
         return true;
     }
 
+    /** A late one would replace the session with one that the initiator has forgotten. */
     private boolean onConfirm(final byte[] confirm, final SecretKey key, final InetSocketAddress source) {
-        if (!responder.tryRedeem(confirm, source)) {
+        final Peer known = peers.get(source);
+        if (known != null && Handshake.serial(confirm) < known.serial || !responder.tryRedeem(confirm, source)) {
             return false;
         }
-        peer(source).begin(new Session(key, Handshake.body(confirm), false), clock.nanoTime());
+        final Peer peer = peer(source);
+        peer.serial = Handshake.serial(confirm);
+        peer.begin(new Session(key, Handshake.body(confirm), false), clock.nanoTime());
         return true;
     }
 

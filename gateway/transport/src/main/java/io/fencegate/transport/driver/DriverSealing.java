@@ -1,8 +1,5 @@
 package io.fencegate.transport.driver;
 
-import org.agrona.concurrent.status.CountersManager;
-import org.agrona.concurrent.status.AtomicCounter;
-import java.util.Optional;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.transport.datagram.SealedSocket;
@@ -16,8 +13,11 @@ import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,6 +26,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.crypto.SecretKey;
 import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.status.AtomicCounter;
+import org.agrona.concurrent.status.CountersManager;
 
 /**
  * Makes Fencegate's channel endpoints seal a media driver's datagrams. While the driver has a socket, a thread reloads
@@ -41,6 +43,7 @@ public final class DriverSealing implements SealingPolicy {
     public static final int MTU_LENGTH = Configuration.MTU_LENGTH_DEFAULT - SealedSocket.OVERHEAD;
 
     private static final String PURPOSE = "datagram";
+    private static final int SEALED_REQUESTS_MAX = 4096;
     private static final long RELOAD_INTERVAL_MS = 1000;
 
     /** An endpoint gets nothing but the driver's context, which is final and has no slot for an application's object. */
@@ -49,6 +52,10 @@ public final class DriverSealing implements SealingPolicy {
 
     private final SealingBuffers senderBuffers = new SealingBuffers();
     private final SealingBuffers receiverBuffers = new SealingBuffers();
+
+    /** The latest request streams that a proxy has set up, in order. Only holders of a key add to it. Guarded by this. */
+    private final SequencedSet<RequestImage> sealedRequests = new LinkedHashSet<>();
+
     private final AtomicLong dropped = new AtomicLong();
     private final Sealing sealing;
     private final IntPredicate memberStreams;
@@ -110,8 +117,9 @@ public final class DriverSealing implements SealingPolicy {
     public static Optional<String> slowCipherNotice() {
         return INSTALLED.isEmpty() || SealedSocket.usesOpenSsl()
                 ? Optional.empty()
-                : Optional.of("cannot load OpenSSL's libcrypto, so datagrams are sealed with the JDK's AES-GCM, which is"
-                        + " slower and allocates for each one; install OpenSSL 3");
+                : Optional.of(
+                        "cannot load OpenSSL's libcrypto, so datagrams are sealed with the JDK's AES-GCM, which is"
+                                + " slower and allocates for each one; install OpenSSL 3");
     }
 
     /** Returns a driver's sealing, or null if it has none. */
@@ -165,6 +173,18 @@ public final class DriverSealing implements SealingPolicy {
         if (exported != null) {
             exported.increment();
         }
+    }
+
+    /** Notes that the sender of a request stream accepts only sealed responses. */
+    public synchronized void onSealedRequests(final RequestImage requests) {
+        sealedRequests.addLast(requests);
+        if (sealedRequests.size() > SEALED_REQUESTS_MAX) {
+            sealedRequests.removeFirst();
+        }
+    }
+
+    synchronized boolean isSealed(final RequestImage requests) {
+        return sealedRequests.contains(requests);
     }
 
     /** Adds the counter of {@link #DROPPED_TYPE_ID}, unless it exists. Only the driver's conductor may call it. */

@@ -85,7 +85,7 @@ abstract class LossTolerantSendEndpoint extends SendChannelEndpoint {
     public void registerForSend(final NetworkPublication publication) {
         super.registerForSend(publication);
         if (sealed != null) {
-            sealed.add(publication);
+            sealed.add(publication, context.countersManager());
         }
     }
 

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.ErrorHandler;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -32,6 +33,9 @@ public final class SealedReceiver {
     private final DriverSealing sealing;
     private final ReceiveChannelEndpoint endpoint;
     private final ErrorHandler errors;
+
+    /** Only the driver's conductor changes it. */
+    private final AtomicInteger requestSubscriptions = new AtomicInteger();
 
     private Form form = Form.PLAIN;
 
@@ -66,6 +70,13 @@ public final class SealedReceiver {
         sockets.clear();
     }
 
+    /** Counts a subscription that was added (1) or removed (-1). Only a port for requests accepts direct clients. */
+    public void onSubscription(final int streamId, final int change) {
+        if (StreamKinds.isRequest(streamId)) {
+            requestSubscriptions.addAndGet(change);
+        }
+    }
+
     /** {@return the form of the datagram that the endpoint is processing} */
     public Form form() {
         return form;
@@ -92,7 +103,7 @@ public final class SealedReceiver {
 
     /** Returns false, and counts a drop, if the current datagram is plain, and its stream must be sealed. */
     public boolean accepts(final int streamId, final InetSocketAddress source, final int transportIndex) {
-        if (form != Form.PLAIN || StreamKinds.isRequest(streamId)) {
+        if (form != Form.PLAIN || StreamKinds.isRequest(streamId) && requestSubscriptions.get() > 0) {
             return true;
         }
         if (sealing.isRequired()) {

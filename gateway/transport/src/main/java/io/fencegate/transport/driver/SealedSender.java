@@ -10,10 +10,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersReader;
 
 /**
  * Seals the publications of a send endpoint, except those to direct clients, and opens their receivers' status messages.
- * A gateway's response stream takes the form of the first message from its receiver.
+ * A gateway's response stream is sealed if its requests are, and otherwise takes the form of its receiver's first message.
  *
  * <p>Runs on the driver's sender thread once it is open; allocates only for a new publication or a handshake.
  */
@@ -28,7 +29,7 @@ final class SealedSender {
     private boolean isClosed;
 
     private static final class Response {
-        /** Null until the stream has a receiver. */
+        /** Null until it is known. */
         Form form;
     }
 
@@ -43,9 +44,15 @@ final class SealedSender {
         socket = sealing.newSocket(datagrams, true, !isOfResponses, sender);
     }
 
-    void add(final NetworkPublication publication) {
+    void add(final NetworkPublication publication, final CountersReader counters) {
         if (isOfResponses) {
-            responses.put(Frames.key(publication), new Response());
+            final Response response = new Response();
+            response.form = RequestImage.of(publication, counters)
+                            .filter(sealing::isSealed)
+                            .isPresent()
+                    ? Form.SEALED
+                    : null;
+            responses.put(Frames.key(publication), response);
         }
     }
 

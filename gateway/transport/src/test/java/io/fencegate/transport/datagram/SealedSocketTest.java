@@ -108,6 +108,23 @@ class SealedSocketTest {
     }
 
     @Test
+    void aLateConfirmReplacesNoLaterSession() {
+        initiator.send("lost", responder);
+        initiator.deliverTo(responder);
+        responder.deliverTo(initiator);
+        final byte[] late = initiator.outbox.remove();
+        initiator.outbox.clear();
+        for (int renewal = 0; renewal < 2; renewal++) {
+            initiator.keys = new ArrayList<>(initiator.keys);
+            assertRecovers();
+        }
+
+        responder.receive(late, initiator.address);
+
+        assertTalks();
+    }
+
+    @Test
     void aReflectedDatagramIsDropped() {
         assertTalks();
 

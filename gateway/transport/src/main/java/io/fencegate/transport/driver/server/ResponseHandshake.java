@@ -1,6 +1,5 @@
 package io.fencegate.transport.driver.server;
 
-import io.aeron.AeronCounters;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
@@ -8,10 +7,10 @@ import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
-import io.aeron.driver.status.StreamCounter;
 import io.aeron.protocol.SetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import io.fencegate.transport.driver.DriverInternals;
+import io.fencegate.transport.driver.RequestImage;
 import io.fencegate.transport.wakeup.LocalDriver;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
@@ -63,20 +62,13 @@ final class ResponseHandshake {
         }
     }
 
-    /** Sends a client the session ID of its responses. Only the counters link a publication to the client's image. */
-    private void announce(final NetworkPublication responses, final CountersReader counters) {
-        final int id = counters.findByTypeIdAndRegistrationId(
-                AeronCounters.DRIVER_RECEIVER_HWM_TYPE_ID, responses.responseCorrelationId());
-        if (id == CountersReader.NULL_COUNTER_ID) {
-            return;
-        }
-        final int key = CountersReader.metaDataOffset(id) + CountersReader.KEY_OFFSET;
-        final int sessionId = counters.metaDataBuffer().getInt(key + StreamCounter.SESSION_ID_OFFSET);
-        final int streamId = counters.metaDataBuffer().getInt(key + StreamCounter.STREAM_ID_OFFSET);
-        final Client client = clients.remove(Hashing.compoundKey(streamId, sessionId));
+    /** Sends a client the session ID of its responses. */
+    private void announce(final NetworkPublication responses, final RequestImage requests) {
+        final Client client = clients.remove(requests.key());
         if (client != null) {
             final ImageConnection[] connection = {new ImageConnection(0, client.address)};
-            client.endpoint.sendResponseSetup(connection, sessionId, streamId, responses.sessionId());
+            client.endpoint.sendResponseSetup(
+                    connection, requests.sessionId(), requests.streamId(), responses.sessionId());
         }
     }
 
@@ -103,7 +95,7 @@ final class ResponseHandshake {
         public void registerForSend(final NetworkPublication publication) {
             super.registerForSend(publication);
             unconnected.put(Hashing.compoundKey(publication.streamId(), publication.sessionId()), publication);
-            announce(publication, counters);
+            RequestImage.of(publication, counters).ifPresent(requests -> announce(publication, requests));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.fencegate.transport.driver.server;
 
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.fencegate.transport.datagram.Form;
 import io.fencegate.transport.driver.StreamKinds;
@@ -16,7 +17,7 @@ import org.agrona.concurrent.NanoClock;
  *
  * <p>It guards {@code DataPacketDispatcher.onDataPacket}. No upstream issue is known.
  *
- * <p>Not thread-safe. It allocates only for setup messages.
+ * <p>Not thread-safe. It allocates only for a new stream.
  */
 final class StreamSources {
     /** Beyond it new streams are refused, because evicting one would unbind it. */
@@ -31,6 +32,7 @@ final class StreamSources {
     private static final class Source {
         private final InetSocketAddress address;
         private Form form;
+        private FrameRanges ranges;
         private boolean isActive = true;
 
         Source(final InetSocketAddress address, final Form form) {
@@ -72,6 +74,15 @@ final class StreamSources {
         source.form = form;
         source.isActive = true;
         return true;
+    }
+
+    /** Returns the ranges of a frame's stream, or null if the stream is not bound, and so has no image. */
+    FrameRanges ranges(final DataHeaderFlyweight frame) {
+        final Source source = sources.get(Hashing.compoundKey(frame.streamId(), frame.sessionId()));
+        if (source != null && source.ranges == null) {
+            source.ranges = new FrameRanges(frame.termId());
+        }
+        return source == null ? null : source.ranges;
     }
 
     /** Returns the form of a stream's last datagram, or {@code otherwise} if the stream is not bound. */

@@ -20,6 +20,7 @@ import io.fencegate.transport.driver.DataReader;
 import io.fencegate.transport.driver.DriverInternals;
 import io.fencegate.transport.driver.DriverSealing;
 import io.fencegate.transport.driver.Frames;
+import io.fencegate.transport.driver.RequestImage;
 import io.fencegate.transport.driver.SealedReceiver;
 import io.fencegate.transport.driver.StreamKinds;
 import java.net.InetSocketAddress;
@@ -39,7 +40,8 @@ import org.agrona.concurrent.status.AtomicCounter;
  * <p>It also drops datagrams for a client's stream that come from {@linkplain StreamSources another sender}. If
  * the driver has a {@link DriverSealing}, every datagram passes a {@link SealedReceiver}.
  *
- * <p>Aeron still trusts its network: a forged sequence of valid but overlapping frames can mislead it.
+ * <p>Aeron still trusts its network: a forged sequence of valid but overlapping frames can mislead it. Only a
+ * sealed cluster's ingress {@linkplain FrameRanges refuses those}.
  *
  * <p>After 1.52, Aeron checks the lengths and offsets of frames itself (commits 14d4080aab, ba0aa08860 and e9652c4dfb).
  *
@@ -113,6 +115,22 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
     }
 
     @Override
+    public int incRefToStream(final int streamId) {
+        if (sealed != null) {
+            sealed.onSubscription(streamId, 1);
+        }
+        return super.incRefToStream(streamId);
+    }
+
+    @Override
+    public int decRefToStream(final int streamId) {
+        if (sealed != null) {
+            sealed.onSubscription(streamId, -1);
+        }
+        return super.decRefToStream(streamId);
+    }
+
+    @Override
     public void close() {
         if (sealed != null) {
             sealed.close();
@@ -174,6 +192,9 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
             dropped.incrementRelease();
             return;
         }
+        if (form() == Form.SEALED && (header.flags() & SetupFlyweight.SEND_RESPONSE_SETUP_FLAG) != 0) {
+            sealing.onSealedRequests(new RequestImage(header.streamId(), header.sessionId()));
+        }
         try {
             super.onSetupMessage(header, buffer, length, source, transportIndex);
         } catch (final Exception failed) {
@@ -232,7 +253,19 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
             dropped.incrementRelease();
             return 0;
         }
-        return super.onDataPacket(header, buffer, length, source, transportIndex);
+        final boolean isOfDirectClient =
+                header.streamId() == IngressValidator.STREAM_ID && form() == Form.PLAIN && isSealingRequired();
+        final FrameRanges filled = isOfDirectClient && header.frameLength() > 0 ? sources.ranges(header) : null;
+        final int filledLength = BitUtil.align(end, FrameDescriptor.FRAME_ALIGNMENT);
+        if (filled != null && !filled.isFree(header.termId(), header.termOffset(), filledLength)) {
+            // Not counted, because it is usually a retransmission.
+            return 0;
+        }
+        final int received = super.onDataPacket(header, buffer, length, source, transportIndex);
+        if (filled != null && received > 0) {
+            filled.add(header.termId(), header.termOffset(), filledLength);
+        }
+        return received;
     }
 
     private boolean accepts(

@@ -1,11 +1,11 @@
 package io.fencegate.transport.driver.server;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import org.agrona.concurrent.status.CountersReader;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
@@ -27,6 +27,8 @@ import io.fencegate.transport.link.Sealing;
 import io.fencegate.transport.link.Sealing.State;
 import io.fencegate.transport.wakeup.LocalDriver;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +42,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -235,6 +238,65 @@ class SealedDriversTest {
         assertEquals(0, ingress.poll((buffer, offset, length, header) -> {}, 1));
     }
 
+    @Test
+    void aDirectClientCannotHideAConnectRequestInAnotherFrame() throws IOException {
+        final Relay relay = add(new Relay(port));
+        final Subscription ingress = new Host(State.SEALED).subscribe(endpoint, INGRESS);
+        final ExclusivePublication client = new Host(State.OFF).publish(relay.endpoint(), INGRESS);
+        Await.until(() -> ingress.isConnected() && client.isConnected());
+        final int header = DataHeaderFlyweight.HEADER_LENGTH;
+        final byte[] hidden =
+                frameOf(client, 2 * header, connectRequest(CONSENSUS).byteArray());
+        final byte[] outer = frameOf(client, header, hidden);
+
+        // The second frame ends where the hidden one begins. Only the third, which fills the gap, may be accepted.
+        relay.sendToServer(outer);
+        relay.sendToServer(frameOf(client, 0, new byte[header]));
+        relay.sendToServer(frameOf(client, 0, new byte[0]));
+
+        final List<Integer> lengths = new ArrayList<>();
+        Await.until(() ->
+                ingress.poll((buffer, offset, length, frame) -> lengths.add(length), 1) > 0 && lengths.size() == 2);
+        assertEquals(List.of(0, hidden.length), lengths);
+    }
+
+    @Test
+    void aPortWithoutRequestsAcceptsNoDirectClient() {
+        final Host member = new Host(State.SEALED);
+        member.subscribe(endpoint, CONSENSUS);
+
+        new Host(State.OFF).publish(endpoint, INGRESS);
+
+        Await.until(() -> member.dropped() > 0);
+    }
+
+    @Test
+    void aDirectClientCannotTakeTheResponsesOfAProxyByAskingFirst() throws IOException {
+        final Host gateway = new Host(State.SEALED);
+        final Host proxy = new Host(State.SEALED);
+        final int controlPort = TestPorts.free();
+        final Subscription input = gateway.subscribe(endpoint, REQUESTS);
+        // The proxy's own status messages go to a socket that ignores them.
+        final DatagramSocket stranger = add(new DatagramSocket(0, InetAddress.getLoopbackAddress()));
+        final long subscriptionId = proxy.aeron
+                .addSubscription(responseChannel(stranger.getLocalPort()), RESPONSES)
+                .registrationId();
+        proxy.publish(endpoint + "|response-correlation-id=" + subscriptionId, REQUESTS);
+        Await.until(input::isConnected);
+        final ExclusivePublication responses = gateway.aeron.addExclusivePublication(
+                responseChannel(controlPort) + "|response-correlation-id="
+                        + input.imageAtIndex(0).correlationId(),
+                RESPONSES);
+        final byte[] status = endOfStreamFor(responses);
+
+        Await.until(() -> {
+            assertDoesNotThrow(() -> stranger.send(
+                    new DatagramPacket(status, status.length, InetAddress.getLoopbackAddress(), controlPort)));
+            return gateway.dropped() > 0;
+        });
+        assertEquals(0, gateway.counter(SystemCounterDescriptor.STATUS_MESSAGES_RECEIVED));
+    }
+
     @ParameterizedTest
     @CsvSource({"OFF, 102", "OFF, 2000000", "SEALED, 102", "SEALED, 2000000"})
     void aSequencerRespondsInTheFormOfItsClient(final State state, final int ofDirectClient) {
@@ -254,7 +316,7 @@ class SealedDriversTest {
 
     private static Trunk connect(
             final Host client, final String to, final Host gateway, final Subscription input, final int controlPort) {
-        final String control = "aeron:udp?control-mode=response|control=127.0.0.1:" + controlPort;
+        final String control = responseChannel(controlPort);
         final Subscription atClient = client.aeron.addSubscription(control, RESPONSES);
         final Publication requests =
                 client.publish(to + "|response-correlation-id=" + atClient.registrationId(), REQUESTS);
@@ -263,6 +325,10 @@ class SealedDriversTest {
         final Publication responses =
                 gateway.aeron.addExclusivePublication(control + "|response-correlation-id=" + imageId, RESPONSES);
         return new Trunk(requests, input, responses, atClient);
+    }
+
+    private static String responseChannel(final int controlPort) {
+        return "aeron:udp?control-mode=response|control=127.0.0.1:" + controlPort;
     }
 
     private static UnsafeBuffer connectRequest(final int responseStreamId) {
@@ -276,11 +342,17 @@ class SealedDriversTest {
 
     /** Returns the plain datagram that Aeron would take for a stream's next message. */
     private static byte[] nextMessageOf(final ExclusivePublication stream) {
-        return bytes(new DataHeaderFlyweight(new UnsafeBuffer(new byte[2 * DataHeaderFlyweight.HEADER_LENGTH]))
+        return frameOf(stream, stream.termOffset(), new byte[DataHeaderFlyweight.HEADER_LENGTH]);
+    }
+
+    private static byte[] frameOf(final ExclusivePublication stream, final int termOffset, final byte[] payload) {
+        final UnsafeBuffer frame = new UnsafeBuffer(new byte[DataHeaderFlyweight.HEADER_LENGTH + payload.length]);
+        frame.putBytes(DataHeaderFlyweight.HEADER_LENGTH, payload);
+        return bytes(new DataHeaderFlyweight(frame)
                 .sessionId(stream.sessionId())
                 .streamId(stream.streamId())
                 .termId(stream.termId())
-                .termOffset(stream.termOffset())
+                .termOffset(termOffset)
                 .headerType(HeaderFlyweight.HDR_TYPE_DATA)
                 .flags(DataHeaderFlyweight.BEGIN_AND_END_FLAGS));
     }
