@@ -69,7 +69,9 @@ public final class LayoutCheck {
     }
 
     private Kind kind() {
-        return plan.node().isPresent() || Settings.isReplicated(configuration) ? Kind.REPLICATED : Kind.SINGLE;
+        // A restore drill fills a single gateway's directory, also with the settings of a cluster.
+        final boolean runsAll = plan.preset().isWholeDeployment() && Settings.isReplicated(configuration);
+        return plan.node().isPresent() || runsAll ? Kind.REPLICATED : Kind.SINGLE;
     }
 
     private Count partitions() {
