@@ -75,6 +75,7 @@ class ServerSettingsTest {
                 "server --members " + MEMBERS + "|pass --node",
                 "server --members " + MEMBERS + " --node 3|no such member",
                 "server --members " + MEMBERS + " --node 0|pass --secret",
+                "server --members " + MEMBERS + " --node 0 --set tokens.issuer=etcd|grants its own tokens",
                 "server --members " + MEMBERS
                         + " --node 0 --set journal.durability=disk|does not apply to cluster.members",
                 "server --members " + MEMBERS + " --set sequencer.members=127.0.0.1:1|remove one of the two",

@@ -128,8 +128,12 @@ public final class ConfigurationValidator {
     }
 
     private static void checkIssuer(final Configuration configuration, final List<String> conflicts) {
+        // Separate members seal their traffic with the key. The hosts of a cluster have a sequencer for their tokens.
+        final boolean areSeparateMembers =
+                configuration.get(Settings.GATEWAY_MEMBERS).size() > 1
+                        && configuration.get(Settings.CLUSTER_MEMBERS).isEmpty();
         if (configuration.get(Settings.TOKENS_ISSUER).isExternal()
-                && configuration.get(Settings.GATEWAY_MEMBERS).size() < 2
+                && !areSeparateMembers
                 && configuration.get(Settings.SEAL_KEY_FILE).isPresent()) {
             final Setting<?> given = ClusterSettings.sourceOf(configuration, Settings.SEAL_KEY_FILE);
             conflicts.add(describe(configuration, Settings.TOKENS_ISSUER) + " has no seals, but "

@@ -53,6 +53,11 @@ public final class HostServer {
 
     /** Starts nothing, and waits until this host's name resolves. */
     public HostServer(final Plan plan, final List<String> listedHosts, final Components components) {
+        if (plan.configuration().get(Settings.TOKENS_ISSUER).isExternal()) {
+            throw new ConfigurationException("fencegate server grants its own tokens, but tokens.issuer="
+                    + plan.configuration().text(Settings.TOKENS_ISSUER)
+                    + "; for external tokens, run fencegate gateway");
+        }
         this.components = components;
         setup = new HostSetup(plan, listedHosts, components.listener());
         keys = SealKeyFile.configured(plan.configuration())

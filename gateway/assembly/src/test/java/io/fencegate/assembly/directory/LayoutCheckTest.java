@@ -22,12 +22,13 @@ class LayoutCheckTest {
     @Test
     void aSingleGatewayIsRefusedAMembersDirectoryAlsoWithItsSettings(@TempDir final Path directory) throws IOException {
         Files.createDirectories(MemberConfig.journalOf(GatewayDirectory.member(directory, 0)));
-        final Configuration replicated =
-                Configuration.of(Settings.own(), List.of(Source.texts("test", List.of("journal.durability=replicated"))));
+        final Configuration replicated = Configuration.of(
+                Settings.own(), List.of(Source.texts("test", List.of("journal.durability=replicated"))));
         final Plan single = Plan.of(Preset.GATEWAY, replicated, directory);
 
         LayoutCheck.require(single.withNode(0));
-        final String message = assertThrows(AssemblyException.class, () -> LayoutCheck.require(single)).getMessage();
+        final String message = assertThrows(AssemblyException.class, () -> LayoutCheck.require(single))
+                .getMessage();
 
         assertTrue(message.contains("holds a replicated gateway"), message);
     }
