@@ -112,6 +112,29 @@ class GatewayRestoreTest {
         LayoutCheck.require(Plan.of(Preset.GATEWAY, DEFAULTS, data).withNode(0));
     }
 
+    @ParameterizedTest
+    @CsvSource({"server.lock, ''", "server.lock, --node 0 --floor 9", "restore.info, --node 0 --floor 9"})
+    void aHostIsNotRestoredWithoutItsSettings(final String file, final String options) throws IOException {
+        Files.createDirectories(data.resolve("sequencer/node0"));
+        Files.createFile(data.resolve("journal.begun"));
+        Files.createFile(data.resolve(file));
+
+        assertPrints(2, "--members and --secret", backups + " " + options);
+
+        assertFalse(Files.exists(data.resolve("gateway")));
+    }
+
+    @Test
+    void theRestoreOfAGatewayDoesNotFinishAnotherKind() throws IOException {
+        final Path ready = Files.createDirectories(data.resolve(DataDirectory.RESTORE_READY));
+        assertPrints(2, "a restore is unfinished", backups + " --floor 9");
+
+        Files.createFile(ready.resolve("restore.requested"));
+        assertPrints(2, "the restore of a cluster has begun", backups + " --node 0 --floor 9");
+
+        assertTrue(Files.exists(ready.resolve("restore.requested")));
+    }
+
     @Test
     void theCommandsWithWhich050RestoredAMemberStillWork() {
         assertPrints(0, "RESTORED", backups + replicated + " --floor 9");

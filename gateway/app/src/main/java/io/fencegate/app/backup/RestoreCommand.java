@@ -15,6 +15,7 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.registry.NewFloor;
 import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.restore.Restore;
+import io.fencegate.assembly.restore.RestoreInfo;
 import io.fencegate.assembly.restore.RestoreTarget;
 import io.fencegate.assembly.restore.RulesChange;
 import io.fencegate.assembly.secret.SealKeyFile;
@@ -180,6 +181,11 @@ public final class RestoreCommand extends ClientCommand {
                 : OptionalLong.of(Durations.read("--grant-delay", grantDelay, 0).toMillis());
         if (isOfServer || !settings.get(Settings.CLUSTER_MEMBERS).isEmpty()) {
             return new RestoreTarget.Host(hostOf(settings, directory), delayMs);
+        }
+        // Without its settings, a host would pass for the directory of up. Separate roles name their sequencer.
+        if ((sequencer.isLost() || sequencer.isInDirectory()) && RestoreInfo.isOfHost(directory)) {
+            throw usage("this directory belongs to a host of fencegate server: dir=" + directory
+                    + "; pass the host's --config, or its --members and --secret");
         }
         if (delayMs.isPresent() && !sequencer.isLost()) {
             throw usage("--grant-delay is for a new sequencer, but this restores only a gateway; give a rebuilt"

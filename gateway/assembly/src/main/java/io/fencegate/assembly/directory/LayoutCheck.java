@@ -88,8 +88,8 @@ public final class LayoutCheck {
 
     private Set<Content> contents() {
         final boolean isReplicated = kind() == Kind.REPLICATED;
+        DataDirectory.requireNoRestore(own);
         if (isReplicated) {
-            DataDirectory.requireNoRestore(own);
             plan.ownOf(plan.gatewayMembers())
                     .forEach(id -> DataDirectory.requireNoBackup(GatewayDirectory.member(own, id)));
         }

@@ -78,6 +78,7 @@ public final class Restore {
     public Result run(final Path given) {
         try (Components held = new Components(() -> false, listener)) {
             if (target instanceof RestoreTarget.Gateway) {
+                requireNoRestoreOfHost();
                 PartitionDirectories.requireOneGateway(directory);
             }
             return site.isMember() ? startCluster(given, held) : fillSingle(given);
@@ -95,6 +96,15 @@ public final class Restore {
                     FailureKind.DAMAGED,
                     damaged.reason() + ": file=" + damaged.file() + "; nothing was restored; name an earlier backup"
                             + " or another source, or copy this one again");
+        }
+    }
+
+    /** Finishing it as a gateway's would leave the old sequencer beside the request for a new one. */
+    private void requireNoRestoreOfHost() {
+        if (Stream.of(directory, directory.resolve(DataDirectory.RESTORE_READY))
+                .anyMatch(place -> Files.exists(place.resolve(RestoreRequest.NAME)))) {
+            throw invalid("the restore of a cluster has begun here: dir=" + directory
+                    + "; to repeat it, pass the host's --config, or its --members and --secret");
         }
     }
 

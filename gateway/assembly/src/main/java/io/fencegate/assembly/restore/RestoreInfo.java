@@ -51,6 +51,12 @@ public record RestoreInfo(List<String> hosts, List<String> rules) {
         return new RestoreInfo(valuesOf("host ", lines), valuesOf("sequencer ", lines));
     }
 
+    /** Returns whether {@code fencegate server} has used a data directory. Its early releases left only their lock. */
+    public static boolean isOfHost(final Path directory) {
+        return Files.exists(directory.resolve(NAME))
+                || Files.exists(directory.resolve("server.lock")) && Files.notExists(directory.resolve("up.lock"));
+    }
+
     static RestoreInfo of(final Manifest manifest) {
         return new RestoreInfo(valuesOf("host ", manifest.cluster()), manifest.sequencer());
     }
