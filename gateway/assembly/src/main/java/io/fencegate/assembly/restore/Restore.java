@@ -89,7 +89,7 @@ public final class Restore {
         } catch (final UnusableDirectoryException | JournalForeignException | JournalInUseException unusable) {
             throw invalid(unusable.getMessage());
         } catch (final IOException | UncheckedIOException failed) {
-            throw invalid("cannot restore: dir=" + directory + " reason=" + FailureText.describe(failed)
+            throw invalid("cannot restore: dir=" + directory + " reason=" + FailureText.reason(failed)
                     + "; nothing was lost: fix the cause and run this command again");
         } catch (final JournalCorruptException damaged) {
             throw new AssemblyException(

@@ -45,14 +45,14 @@ public final class StartRules {
         if (facts.kind() == Kind.SINGLE && (hasMembers || facts.members().stored() > 0)) {
             return LayoutFacts.Decision.REFUSE_MEMBERS_AS_SINGLE;
         }
+        if (facts.members().differs()) {
+            return LayoutFacts.Decision.REFUSE_MEMBER_COUNT;
+        }
         if (facts.kind() == Kind.REPLICATED && contents.contains(Content.PARTIAL_IMPORT)) {
             return LayoutFacts.Decision.REFUSE_UNFINISHED_IMPORT;
         }
         if (facts.kind() == Kind.REPLICATED && contents.contains(Content.SINGLE_JOURNAL) && !hasMembers) {
             return LayoutFacts.Decision.REFUSE_SINGLE_AS_MEMBER;
-        }
-        if (facts.members().differs()) {
-            return LayoutFacts.Decision.REFUSE_MEMBER_COUNT;
         }
         return facts.sequencerNodes().differs() ? LayoutFacts.Decision.REFUSE_NODE_COUNT : LayoutFacts.Decision.FITS;
     }
