@@ -667,10 +667,12 @@ class SystemTest {
                     0,
                     call("one\ntwo\n", "write", "watched", "--ticket", ticket).exitCode());
             String now = watch.line();
-            while (number(now, "payloadBytes") < number(before, "payloadBytes") + "onetwo".length()) {
+            while (number(now, "ACCEPTED") < number(before, "ACCEPTED") + 2) {
                 now = watch.line();
             }
-            assertTrue(number(now, "ACCEPTED") >= number(before, "ACCEPTED") + 2, now);
+            // The counters of a line are read one by one, so only the next line has all effects of the writes.
+            now = watch.line();
+            assertTrue(number(now, "payloadBytes") >= number(before, "payloadBytes") + "onetwo".length(), now);
             assertTrue(number(now, "journalPosition") >= number(before, "journalPosition") + 2, now);
             assertTrue(number(now, "journalSynced") <= number(now, "journalPosition"), now);
             assertTrue(number(now, "turnLongestNs") > 0, now);
