@@ -47,6 +47,7 @@ public final class StatusPorts implements AutoCloseable {
     private final Supplier<Map<String, String>> currentFields;
     private final Optional<SealKeyFile> configuredKeys;
     private final List<StatusPort> ports = new ArrayList<>();
+    private final boolean hasOwnAddresses;
     private volatile String sequencer;
     private volatile String gateway = "";
     private volatile boolean runsAllRoles;
@@ -68,6 +69,7 @@ public final class StatusPorts implements AutoCloseable {
         this.configuration = configuration;
         this.metrics = metrics;
         configuredKeys = SealKeyFile.configured(configuration);
+        hasOwnAddresses = !addresses.isEmpty();
         sequencer = String.join(",", configuration.get(Settings.SEQUENCER_MEMBERS));
         unlessUnusable(() -> gateway = configuredGateways(configuration));
         for (final String address : addresses) {
@@ -181,8 +183,9 @@ public final class StatusPorts implements AutoCloseable {
                 || configuration.get(Settings.GATEWAY_CREDENTIALS_FILE).isPresent();
     }
 
+    /** A host of {@code server} also runs both roles, but only {@code up} has all members in its process. */
     private String sealingOf(final Role role) {
-        if (runsAllRoles) {
+        if (runsAllRoles && !hasOwnAddresses) {
             return "local";
         }
         final Sealing.State state = configuredKeys.isEmpty()
