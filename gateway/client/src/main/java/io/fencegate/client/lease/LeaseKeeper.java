@@ -28,14 +28,28 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
     private final LeaseHandles handles;
     private final LeaseMachine machine;
     private final LeaseListener listener;
+
+    /** Whether the listener implements {@link LeaseListener#onRenewed}, whose argument has to be allocated. */
+    private final boolean reportsRenewals;
+
+    /** Null from a renewal until somebody asks for it. */
     private Lease lease;
 
     LeaseKeeper(final LeaseHandles handles, final Lease lease, final LeaseListener listener) {
         this.handles = handles;
         this.lease = lease;
         this.listener = listener;
+        this.reportsRenewals = listener != null && implementsOnRenewed(listener);
         this.machine = new LeaseMachine(handles.engine(), lease.resource(), new Events());
         machine.keepShared(lease.grant(), lease.remainingMs(), lease.firstSentNs(), System.nanoTime());
+    }
+
+    private static boolean implementsOnRenewed(final LeaseListener listener) {
+        try {
+            return listener.getClass().getMethod("onRenewed", Lease.class).getDeclaringClass() != LeaseListener.class;
+        } catch (final NoSuchMethodException renamedByObfuscator) {
+            return true;
+        }
     }
 
     /**
@@ -50,6 +64,9 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
 
     /** {@return the lease as last confirmed, with the newest seal} */
     public Lease lease() {
+        if (lease == null) {
+            lease = new Lease(machine.grant(), machine.remainingMs(), machine.firstSentNs());
+        }
         return lease;
     }
 
@@ -82,7 +99,7 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
     public PendingRelease release() {
         final boolean isOutermost = handles.thread().enter();
         try {
-            final PendingRelease release = handles.offerRelease(lease.grant());
+            final PendingRelease release = handles.offerRelease(machine.grant());
             machine.stop();
             return release;
         } finally {
@@ -105,17 +122,20 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
     private final class Events implements LeaseMachine.Listener {
         @Override
         public void onProgress() {
-            lease = new Lease(machine.grant(), machine.remainingMs(), machine.firstSentNs());
-            handles.onRenewed(lease.grant());
+            lease = null;
+            handles.onRenewed(machine.grant());
         }
 
         @Override
         public void onKeeperEvent(final KeeperNews event) {
+            if (event == KeeperNews.RENEWED && !reportsRenewals) {
+                return;
+            }
             handles.callListener(() -> {
                 switch (event) {
-                    case RENEWED -> listener.onRenewed(lease);
-                    case DANGER -> listener.onDanger(lease, machine.confirmedNs());
-                    case UNCONFIRMED -> listener.onUnconfirmed(lease);
+                    case RENEWED -> listener.onRenewed(lease());
+                    case DANGER -> listener.onDanger(lease(), machine.confirmedNs());
+                    case UNCONFIRMED -> listener.onUnconfirmed(lease());
                     case LOST -> listener.onLost(machine.loss());
                     default -> throw new IllegalStateException("event=" + event);
                 }

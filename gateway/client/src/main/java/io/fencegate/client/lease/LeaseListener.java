@@ -11,7 +11,7 @@ import io.fencegate.client.session.lease.LeaseLoss;
  */
 public interface LeaseListener {
     /**
-     * Called when the sequencer confirms a renewal.
+     * Called when the sequencer confirms a renewal. A renewal allocates only if the listener implements this method.
      *
      * @param lease the lease, with the grant to use from now on
      */

@@ -64,10 +64,11 @@ public final class RepeatFilter implements CommandSink, EgressHandler {
 
     /** A queued acquire. */
     private static final class Wait {
-        private UnsafeBuffer acquire;
+        private final UnsafeBuffer acquire = new UnsafeBuffer();
+        private final UnsafeBuffer queued = new UnsafeBuffer();
 
-        /** The response to {@link #acquire}; null until it arrives, and once the wait has ended. */
-        private UnsafeBuffer queued;
+        /** Whether {@link #queued} is the response to {@link #acquire}, and the wait has not ended. */
+        private boolean isQueued;
 
         private long sentNs;
         private boolean isResponseDue;
@@ -146,9 +147,9 @@ public final class RepeatFilter implements CommandSink, EgressHandler {
             return false;
         }
         view.wrap(buffer, offset, length);
-        if (wait.queued == null || !view.equals(wait.acquire) || clock.nanoTime() - wait.sentNs >= REFRESH_NS) {
-            wait.acquire = copyOf(buffer, offset, length);
-            wait.queued = null;
+        if (!wait.isQueued || !view.equals(wait.acquire) || clock.nanoTime() - wait.sentNs >= REFRESH_NS) {
+            copy(buffer, offset, length, wait.acquire);
+            wait.isQueued = false;
             wait.sentNs = clock.nanoTime();
             return false;
         }
@@ -165,7 +166,7 @@ public final class RepeatFilter implements CommandSink, EgressHandler {
         for (int i = 0; i < count; i++) {
             final Wait wait = responsesDue.remove();
             wait.isResponseDue = false;
-            if (wait.queued != null) {
+            if (wait.isQueued) {
                 handler.onMessage(wait.queued, 0, wait.queued.capacity());
             }
         }
@@ -213,7 +214,8 @@ public final class RepeatFilter implements CommandSink, EgressHandler {
         if (isEnabled) {
             final Wait wait = waits.computeIfAbsent(clientId, id -> new Long2ObjectHashMap<>())
                     .computeIfAbsent(requestId, id -> new Wait());
-            wait.queued = wait.acquire == null ? null : copyOf(buffer, offset, length);
+            copy(buffer, offset, length, wait.queued);
+            wait.isQueued = wait.acquire.capacity() > 0;
         }
     }
 
@@ -221,7 +223,7 @@ public final class RepeatFilter implements CommandSink, EgressHandler {
         final Long2ObjectHashMap<Wait> ofClient = waits.get(clientId);
         final Wait wait = ofClient == null ? null : ofClient.remove(requestId);
         if (wait != null) {
-            wait.queued = null;
+            wait.isQueued = false;
             if (ofClient.isEmpty()) {
                 waits.remove(clientId);
             }
@@ -249,9 +251,11 @@ public final class RepeatFilter implements CommandSink, EgressHandler {
         return buffer.getLong(index, ByteOrder.LITTLE_ENDIAN);
     }
 
-    private static UnsafeBuffer copyOf(final DirectBuffer buffer, final int offset, final int length) {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        return new UnsafeBuffer(bytes);
+    /** The repeats of a message have the same length, so only the first copy allocates. */
+    private static void copy(final DirectBuffer buffer, final int offset, final int length, final UnsafeBuffer target) {
+        if (target.capacity() != length) {
+            target.wrap(new byte[length]);
+        }
+        target.putBytes(0, buffer, offset, length);
     }
 }

@@ -17,7 +17,7 @@ final class CommandObservers implements LeaseSession.Listener {
     private static final int RECENT_MAX = 256;
 
     private final Map<String, List<LeaseMachine>> byResource = new HashMap<>();
-    private final Queue<LeaseCommand> recent = new ArrayDeque<>();
+    private final Queue<LeaseCommand> recent = new ArrayDeque<>(RECENT_MAX);
 
     /** Also replays the commands since the grant, because the lease may have been released already. */
     void add(final LeaseMachine machine, final List<LeaseCommand> inFlight) {

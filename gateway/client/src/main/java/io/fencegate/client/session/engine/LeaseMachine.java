@@ -66,6 +66,7 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
     private long repeatedRequestId;
     private String label;
     private long releaseDelayMs;
+    private long confirmationsReported;
 
     /** The token of a lease whose release the acquire may overtake, or 0. */
     private long releasingToken;
@@ -177,6 +178,7 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
     private void startKeeping(final Grant held, final long remainingMs, final long firstSentNs, final long realNs) {
         start(State.KEEPING, held, realNs);
         keeper = new KeeperSession(held, remainingMs, firstSentNs, engine.realNs(), engine.jitter());
+        confirmationsReported = 0;
         wake();
     }
 
@@ -373,7 +375,8 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
             engine.session().begin(renew, attemptNs, LeaseCommand.NO_DEADLINE);
             workCount++;
         }
-        if (keeper.grant() != grant) {
+        if (keeper.confirmations() != confirmationsReported) {
+            confirmationsReported = keeper.confirmations();
             grant = keeper.grant();
             listener.onProgress();
         }

@@ -25,6 +25,12 @@ public final class CommandPace {
 
     CommandPace() {}
 
+    /** Makes the command one that was never sent. */
+    void reset() {
+        sentEpoch = 0;
+        isSent = false;
+    }
+
     void start(final long firstNs, final long untilNs) {
         attemptFirstNs = firstNs;
         deadlineNs = untilNs;

@@ -21,7 +21,8 @@ import java.util.concurrent.TimeUnit;
  * as long as both clocks run at the same rate. The local clock only causes warnings; the sequencer decides whether the
  * lease is lost. A lost lease is never acquired again.
  *
- * <p>Times are those of the monotonic clock, in which a pause counts in full. Not thread-safe.
+ * <p>Times are those of the monotonic clock, in which a pause counts in full. Renewals after the first do not allocate.
+ * Not thread-safe.
  */
 public final class KeeperSession {
     /** The shortest time between two renewals, in nanoseconds, however short the TTL is. */
@@ -36,6 +37,11 @@ public final class KeeperSession {
     private long remainingMs;
     private long firstSentNs;
     private LeaseCommand renew;
+
+    /** The last renewal that has finished, which becomes the next one; or null. */
+    private LeaseCommand finished;
+
+    private long confirmations;
     private long confirmedUntilNs;
     private long renewAtNs;
     private boolean isRenewalOvertaken;
@@ -69,7 +75,9 @@ public final class KeeperSession {
             return null;
         }
         isRenewalOvertaken = isShortening();
-        renew = LeaseCommand.renew(requestIds.next(), grant, grant.ttlMs());
+        renew = finished == null
+                ? LeaseCommand.renew(requestIds.next(), grant, grant.ttlMs())
+                : finished.nextRenewal(requestIds.next(), grant);
         return renew;
     }
 
@@ -203,6 +211,7 @@ public final class KeeperSession {
             return;
         }
         final LeaseCommand completed = renew;
+        finished = completed;
         renew = null;
         final LeaseVerdict verdict = completed.answer().verdict();
         if (verdict == LeaseVerdict.RENEWED && isRenewalOvertaken) {
@@ -222,7 +231,10 @@ public final class KeeperSession {
     private void onRenewed(final LeaseCommand completed, final long nowNs) {
         final LeaseResponse response = completed.answer();
         firstSentNs = completed.pace().firstSentNs();
-        grant = new Grant(grant.resource(), grant.token(), grant.clientId(), grant.ttlMs(), response.seal());
+        if (response.seal() != grant.seal()) {
+            grant = new Grant(grant.resource(), grant.token(), grant.clientId(), grant.ttlMs(), response.seal());
+        }
+        confirmations++;
         remainingMs = response.remainingMs();
         // The response to a repeat reports what is left of the TTL that the first attempt started.
         confirmedUntilNs = nowNs + Math.min(firstSentNs + ttlNs - nowNs, leftNs());
@@ -247,6 +259,11 @@ public final class KeeperSession {
     /** {@return the grant as last confirmed, with the newest seal} */
     public Grant grant() {
         return grant;
+    }
+
+    /** {@return the number of renewals that have confirmed the lease} */
+    public long confirmations() {
+        return confirmations;
     }
 
     /** {@return the time that was left at the last confirmation, in milliseconds of log time} */

@@ -21,13 +21,15 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
 
     private final CommandKind kind;
     private final long clientId;
-    private final long requestId;
     private final String resource;
     private final long token;
     private final long ttlMs;
     private final long waitMs;
     private final LeaseResponse response = new LeaseResponse(this);
     private final CommandPace pace = new CommandPace();
+
+    /** It changes only when a finished renewal becomes the next one. */
+    private long requestId;
 
     // The factory methods set these once.
     private long referredId;
@@ -93,6 +95,18 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
                 CommandKind.RENEW, grant.clientId(), requestId, grant.resource(), grant.token(), ttlMs, 0);
         command.argument = grant;
         return command;
+    }
+
+    /** Returns the renewal after this finished one, of the same lease. It is this object if no session refers to it. */
+    LeaseCommand nextRenewal(final long nextRequestId, final Grant grant) {
+        if (session != null || isAwaitingSend || isTimedOut || isForgotten) {
+            return renew(nextRequestId, grant, ttlMs);
+        }
+        requestId = nextRequestId;
+        argument = grant;
+        response.reset();
+        pace.reset();
+        return this;
     }
 
     /** Releases a lease, as its holder. */

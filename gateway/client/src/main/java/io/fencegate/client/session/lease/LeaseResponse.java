@@ -195,6 +195,20 @@ public final class LeaseResponse {
         ownDetails().hasMore = more;
     }
 
+    /** Forgets the response to a renewal, whose command is used again. */
+    void reset() {
+        verdict = null;
+        isFinal = false;
+        isEarly = false;
+        token = 0;
+        seal = 0;
+        ttlMs = 0;
+        remainingMs = 0;
+        holder = 0;
+        holderIdentity = HolderIdentity.UNKNOWN;
+        end = LeaseEnd.UNKNOWN;
+    }
+
     /** Forgets the queue position until the sequencer reports it again. */
     void clearQueuePosition() {
         wasQueued = false;
