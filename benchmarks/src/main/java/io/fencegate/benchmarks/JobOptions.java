@@ -34,9 +34,9 @@ final class JobOptions {
                     + " async, async-synced, threads, threads-synced,"
                     + " write, starts, paced, slow-synced, one-core, write-tls, async-tls, own-locks,"
                     + " contended, contended-synced,"
-                    + " connect, cli, idle. On three hosts: replicated, or some of idle-replicated,"
-                    + " everyday-replicated, cycle-replicated, cost-replicated, single-call-replicated,"
-                    + " write-replicated, large-replicated.")
+                    + " connect, cli, idle. On three hosts: replicated, or some of idle, everyday, everyday-update,"
+                    + " write, read, single-call, cycle, update, no-wait, new-cycle, new-update, new-no-wait, cost,"
+                    + " async and large, each followed by -replicated.")
     private List<String> jobs;
 
     @Option(

@@ -9,6 +9,7 @@ import io.fencegate.benchmarks.peers.load.Pipeline;
 import io.fencegate.benchmarks.run.ProgramOutput;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.LastRecord;
 import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.FencedLock;
 import io.fencegate.client.connection.FencedMutex;
@@ -216,6 +217,11 @@ public final class ConnectionPeer implements Peer {
         @Override
         public boolean write(final byte[] payload) {
             return held.write(payload).verdict().isSuccess();
+        }
+
+        @Override
+        public byte[] read() {
+            return held.read().map(LastRecord::payload).orElse(null);
         }
 
         @Override

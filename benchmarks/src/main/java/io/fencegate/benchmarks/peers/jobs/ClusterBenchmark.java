@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -49,8 +50,18 @@ public final class ClusterBenchmark implements Benchmark {
 
     /** {@return the names of its jobs, in the order in which they run} */
     public static List<String> jobs() {
-        return Stream.concat(Stream.of(ClusterJob.IDLE, ClusterJob.EVERYDAY.name()), ClusterJob.WARM.stream())
+        return Stream.of(Stream.of(ClusterJob.IDLE), names(ClusterJob.COLD), warmJobs())
+                .flatMap(Function.identity())
                 .toList();
+    }
+
+    private static Stream<String> warmJobs() {
+        return Stream.of(names(ClusterJob.LATENCIES), Stream.of(ClusterJob.COST), names(ClusterJob.RATES))
+                .flatMap(Function.identity());
+    }
+
+    private static Stream<String> names(final List<ClusterJob> jobs) {
+        return jobs.stream().map(ClusterJob::name);
     }
 
     @Override
@@ -79,7 +90,6 @@ public final class ClusterBenchmark implements Benchmark {
         }
     }
 
-    /** Large records are last, because they leave snapshots and write-back behind. */
     private void measureStart(final Run run, final List<String> peers) throws IOException {
         try (Testbed testbed = new Testbed(installation, run)) {
             final Clusters clusters = new Clusters(testbed, run, size, logs);
@@ -87,15 +97,14 @@ public final class ClusterBenchmark implements Benchmark {
             final ClusterRun timed = new ClusterRun(run, size, clusters, results);
             clusters.start(peers);
             ifChosen(run, ClusterJob.IDLE, costs::measureIdle);
-            ifChosen(run, ClusterJob.EVERYDAY.name(), () -> timed.measure(ClusterJob.EVERYDAY));
-            if (ClusterJob.WARM.stream().anyMatch(size::has)) {
+            final Consumer<ClusterJob> measure = job -> ifChosen(run, job.name(), () -> timed.measure(job));
+            ClusterJob.COLD.forEach(measure);
+            if (warmJobs().anyMatch(size::has)) {
                 attempt(run, "warm-up", timed::warmUp);
             }
-            for (final ClusterJob job : List.of(ClusterJob.WRITE, ClusterJob.SINGLE_CALL, ClusterJob.CYCLE)) {
-                ifChosen(run, job.name(), () -> timed.measure(job));
-            }
+            ClusterJob.LATENCIES.forEach(measure);
             ifChosen(run, ClusterJob.COST, costs::measureCycles);
-            ifChosen(run, ClusterJob.LARGE.name(), () -> timed.measure(ClusterJob.LARGE));
+            ClusterJob.RATES.forEach(measure);
         }
     }
 

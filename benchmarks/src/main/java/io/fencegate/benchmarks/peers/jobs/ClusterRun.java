@@ -49,7 +49,7 @@ final class ClusterRun {
     void warmUp() throws Exception {
         clusters.callAll("disconnect");
         clusters.callAll(
-                "open-cycles " + WARM_UP_THREADS + " " + size.jobs().blocks().length());
+                "open-cycles " + WARM_UP_THREADS + " " + size.jobs().blocks().length() + " WRITE");
         final List<Client> clients = clusters.clients();
         final List<WarmUp> done = WarmUp.inTurns(
                 clients.stream().map(Client::system).toList(),
@@ -71,6 +71,9 @@ final class ClusterRun {
                 run.rounds(job.load().isCold() ? 0 : 1, blocks.rounds()).run(turns, turn -> block(job, turn));
         if (measured.get(0).isEmpty()) {
             return;
+        }
+        if (job.metric() == Metric.P50 && size.delaysSyncs()) {
+            new AwaitedCommits(clusters, results).count(job);
         }
         clusters.callAll(job.load().proof());
         final Map<Cluster, List<Integer>> leaders = leaders();
@@ -110,8 +113,10 @@ final class ClusterRun {
                 .measure(job.load().command(), job.blockNs(size), job.load().argument());
         final double othersNs = clusters.shares().othersCpuNs(client.system().processes()) - beforeNs;
         final double otherCores = othersNs / (System.nanoTime() - startNs);
-        checkDelayed(turn.system(), sample.block(), turn.delay());
-        if (job.load() == JobLoad.LARGE) {
+        if (job.load() != JobLoad.READ) {
+            checkDelayed(turn.system(), sample.block(), turn.delay());
+        }
+        if (job.metric() == Metric.RATE) {
             settle(client.cluster());
         }
         return new Measured(sample, otherCores, logs.pauses());
@@ -155,7 +160,7 @@ final class ClusterRun {
                 new ClusterResults.Row(
                         what,
                         metric.unit(),
-                        job.goal(client.link()),
+                        job.goals().of(turn),
                         size.jobs().blocks().rounds()),
                 turn.system(),
                 blocks.stream().map(block -> metric.of(block.sample.block())).toList(),

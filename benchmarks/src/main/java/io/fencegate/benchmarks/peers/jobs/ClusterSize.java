@@ -21,6 +21,10 @@ public record ClusterSize(JobsSize jobs, List<Link> links, List<Duration> syncDe
         return jobs.jobs().contains(job);
     }
 
+    boolean delaysSyncs() {
+        return !syncDelays.stream().allMatch(Duration::isZero);
+    }
+
     int starts() {
         return Math.max(1, jobs.starts());
     }

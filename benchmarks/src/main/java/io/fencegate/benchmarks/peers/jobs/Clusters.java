@@ -75,7 +75,7 @@ final class Clusters {
         disk = new SlowDisk(directory.resolve("sync-delay"));
         final List<String> jvmPrefix = new ArrayList<>(List.of("env"));
         final List<String> goPrefix = new ArrayList<>();
-        if (!size.syncDelays().stream().allMatch(Duration::isZero)) {
+        if (size.delaysSyncs()) {
             final Path library = directory.resolve("sync-delay.so");
             final Path wrapper = directory.resolve("sync-delay-exec");
             ProgramOutput.of(new ProcessBuilder(SlowDisk.compileLibrary(Installation.home(), library)))

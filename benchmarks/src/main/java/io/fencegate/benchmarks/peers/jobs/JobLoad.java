@@ -4,8 +4,26 @@ import java.util.List;
 
 /** What the clients of a job do, as commands of {@link io.fencegate.benchmarks.peers.load.PeerLoad}. */
 enum JobLoad {
-    CYCLE("lock, write, unlock", "open-cycles 1 %d", "cycle", 0, "contend"),
-    EVERYDAY("a cycle every 20 ms in new processes", "open-new-names %d", "new-names", 50, "check-new-names"),
+    CYCLE("lock, write, unlock", "open-cycles 1 %d WRITE", "cycle", 0, "contend"),
+    UPDATE("lock, read, write, unlock", "open-cycles 1 %d UPDATE", "cycle", 0, "contend"),
+    /** Back to back, each acquire would wait for the commit of the release before it. */
+    NO_WAIT("lock, write, unlock without waiting, every 40 ms", "open-cycles 1 %d NO_WAIT", "cycle", 25, "contend"),
+    NEW_CYCLE("lock, write, unlock of a new name", "open-new-names %d WRITE", "new-names", 25, "check-new-names"),
+    NEW_UPDATE(
+            "lock, read, write, unlock of a new name", "open-new-names %d UPDATE", "new-names", 25, "check-new-names"),
+    NEW_NO_WAIT(
+            "lock, write, unlock without waiting, of a new name",
+            "open-new-names %d NO_WAIT",
+            "new-names",
+            25,
+            "check-new-names"),
+    EVERYDAY("a cycle every 20 ms in new processes", "open-new-names %d WRITE", "new-names", 50, "check-new-names"),
+    EVERYDAY_UPDATE(
+            "lock, read, write, unlock every 20 ms in new processes",
+            "open-cycles 1 %d UPDATE",
+            "cycle",
+            50,
+            "contend"),
     SINGLE_CALL(
             "the single call on 1,000 names in turn",
             "open-single-calls 1000 %d",
@@ -16,8 +34,11 @@ enum JobLoad {
     SINGLE_CALL_FEW(
             "the single call on 16 names in turn", "open-single-calls 16 %d", "single-calls", 0, "check-single-calls"),
     LARGE("64 threads write 60 KB records", "open-shared 64 60000", "write-only", 0, "check-writes"),
-    OWN_LOCKS("lock, write, unlock by 64 threads", "open-cycles 64 %d", "cycle", 0, "contend"),
+    OWN_LOCKS("lock, write, unlock by 64 threads", "open-cycles 64 %d WRITE", "cycle", 0, "contend"),
     ASYNC("writeAsync", "open 1 %d", "pipeline", 1000, "fence-pipeline"),
+    /** A commit of 20 ms leaves room for 200,000 writes a second. */
+    ASYNC_DEEP("writeAsync with 4,000 pending", "open 1 %d", "pipeline", 4000, "fence-pipeline"),
+    READ("linearizable read", "open 1 %d", "read-last", 0, "fence"),
     THREADS("blocking writes of 16 threads", "open-shared 16 %d", "write", 0, "fence"),
     WRITE("blocking write", "open 1 %d", "write", 0, "fence"),
     PACED("blocking write every 0.5 ms", "open 1 %d", "write", 2000, "fence"),
@@ -63,7 +84,7 @@ enum JobLoad {
 
     /** Returns whether it is measured from the start of the processes, without a warm-up. */
     boolean isCold() {
-        return this == EVERYDAY;
+        return this == EVERYDAY || this == EVERYDAY_UPDATE;
     }
 
     /** Returns the number of client processes. */

@@ -12,14 +12,16 @@ import java.util.concurrent.TimeUnit;
  * that the load itself warms up no code. One thread.
  */
 final class NewNameCycles implements AutoCloseable {
-    private final List<LockCycles.Cycle> done = new ArrayList<>();
+    private final List<Cycle> done = new ArrayList<>();
     private final PeerClient client;
     private final int length;
+    private final Cycle.Steps steps;
     private final String prefix;
 
-    NewNameCycles(final PeerClient client, final int length, final String prefix) {
+    NewNameCycles(final PeerClient client, final int length, final Cycle.Steps steps, final String prefix) {
         this.client = client;
         this.length = length;
+        this.steps = steps;
         this.prefix = prefix;
     }
 
@@ -31,7 +33,7 @@ final class NewNameCycles implements AutoCloseable {
     }
 
     private long cycle() throws Exception {
-        done.add(new LockCycles.Cycle(client, prefix + "-" + done.size(), new Payload(done.size(), length)));
+        done.add(new Cycle(client, prefix + "-" + done.size(), new Payload(done.size(), length), steps));
         final long startNs = System.nanoTime();
         done.getLast().exchange();
         return System.nanoTime() - startNs;
@@ -39,7 +41,7 @@ final class NewNameCycles implements AutoCloseable {
 
     /** Checks that each resource has its one record. */
     void checkStored() throws Exception {
-        for (final LockCycles.Cycle cycle : done) {
+        for (final Cycle cycle : done) {
             cycle.checkStored();
         }
     }

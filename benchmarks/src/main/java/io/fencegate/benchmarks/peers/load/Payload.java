@@ -43,9 +43,9 @@ final class Payload {
         }
     }
 
-    /** Checks that what was read is the latest message. */
+    /** Checks that what was read is the latest message, or null if there is none yet. */
     void check(final byte[] read) {
-        if (!Arrays.equals(bytes, read)) {
+        if (!Arrays.equals(number == 0 ? null : bytes, read)) {
             throw new WrongResponseException("what was read is not what was written last: length=" + bytes.length
                     + " lengthRead=" + (read == null ? -1 : read.length) + " number=" + number + " first="
                     + (read == null || read.length < Long.BYTES

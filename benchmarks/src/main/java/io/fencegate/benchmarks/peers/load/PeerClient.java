@@ -7,7 +7,7 @@ public interface PeerClient extends AutoCloseable {
     /** Opens a resource under a token above all of its earlier ones, and so fences out their holders. */
     FencedWrites open(String resource, long token) throws Exception;
 
-    /** Returns a resource's last payload, and throws if it has none. */
+    /** Returns a resource's last payload by a linearizable read, and throws if it has none. */
     byte[] read(String resource) throws Exception;
 
     /** Returns how many records a resource has, or nothing if the peer keeps only the last value. */

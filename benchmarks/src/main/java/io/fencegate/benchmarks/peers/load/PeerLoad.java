@@ -28,14 +28,15 @@ import java.util.concurrent.TimeUnit;
  *   <li>{@code write MILLIS [RATE]}: one block of all writers, then each reads back what it wrote last
  *   <li>{@code write-only MILLIS}: the same without the reads
  *   <li>{@code check-writes}: those reads
+ *   <li>{@code read-last MILLIS [RATE]}: one block in which the only writer reads its last payload
  *   <li>{@code fence}: a newer holder opens each resource, the writers must be refused, and are closed
  *   <li>{@code pipeline MILLIS WINDOW}: one block of the only writer, with so many writes pending
  *   <li>{@code fence-pipeline}: as {@code fence}, for a pipelined write of the only writer
  *   <li>{@code contend}: shows that the lock excludes a second client
- *   <li>{@code open-cycles THREADS LENGTH}: connects threads as {@code open-shared} does, each with a lock of its own
- *   <li>{@code cycle MILLIS}: one block in which those threads lock, write and unlock
+ *   <li>{@code open-cycles THREADS LENGTH STEPS}: connects threads as {@code open-shared} does, each with a lock of its own
+ *   <li>{@code cycle MILLIS [RATE]}: one block in which those threads repeat those {@link Cycle.Steps}
  *   <li>{@code count-cycles MILLIS}: nothing but cycles on the first of those locks; responds with their number
- *   <li>{@code open-new-names LENGTH}: connects one client
+ *   <li>{@code open-new-names LENGTH STEPS}: connects one client
  *   <li>{@code new-names MILLIS RATE}: one block in which it locks, writes and unlocks a new resource each time
  *   <li>{@code check-new-names}: reads those resources, and then does as {@code contend}
  *   <li>{@code open-single-calls NAMES LENGTH}: connects one client
@@ -101,19 +102,17 @@ public final class PeerLoad {
     private String reply(final String[] words) throws Exception {
         return switch (words[0]) {
             case "version" -> peer.version();
-            case "write" ->
-                write(millis(words[1]), words.length > 2 ? Integer.parseInt(words[2]) : 0)
-                        .toWords();
+            case "write" -> write(millis(words[1]), rate(words)).toWords();
+            case "read-last" -> onlyWriter().read(millis(words[1]), rate(words)).toWords();
             case "write-only" -> writerThreads.block(millis(words[1]), 0).toWords();
             case "pipeline" ->
                 onlyWriter()
                         .pipeline(millis(words[1]), Integer.parseInt(words[2]))
                         .toWords();
 
-            case "cycle" -> cycles.run(millis(words[1])).toWords();
+            case "cycle" -> cycles.run(millis(words[1]), rate(words)).toWords();
             case "count-cycles" -> Long.toString(cycles.count(millis(words[1])));
-            case "new-names" ->
-                newNames.run(millis(words[1]), Integer.parseInt(words[2])).toWords();
+            case "new-names" -> newNames.run(millis(words[1]), rate(words)).toWords();
             case "single-calls" -> singleCalls.run(millis(words[1])).toWords();
             case "hand-over" -> contender.run(millis(words[1])).toWords();
             case "first-write" -> Long.toString(firstWrite(Integer.parseInt(words[1])));
@@ -143,7 +142,8 @@ public final class PeerLoad {
             case "contend" -> contend();
             case "open-new-names" -> {
                 close(newNames);
-                newNames = new NewNameCycles(peer.connect(), Integer.parseInt(words[1]), newName("new"));
+                newNames = new NewNameCycles(
+                        peer.connect(), Integer.parseInt(words[1]), Cycle.Steps.valueOf(words[2]), newName("new"));
             }
             case "check-new-names" -> {
                 newNames.checkStored();
@@ -160,7 +160,12 @@ public final class PeerLoad {
             }
             case "open-cycles" -> {
                 close(cycles);
-                cycles = new LockCycles(peer, Integer.parseInt(words[1]), Integer.parseInt(words[2]), newName("cycle"));
+                cycles = new LockCycles(
+                        peer,
+                        Integer.parseInt(words[1]),
+                        Integer.parseInt(words[2]),
+                        Cycle.Steps.valueOf(words[3]),
+                        newName("cycle"));
             }
             case "open-contender" -> {
                 close(contender);
@@ -243,7 +248,7 @@ public final class PeerLoad {
 
     private Writer onlyWriter() throws IOException {
         if (writers.size() != 1) {
-            throw new IOException("a pipeline needs exactly one open writer: writers=" + writers.size());
+            throw new IOException("this command needs exactly one open writer: writers=" + writers.size());
         }
         return writers.get(0);
     }
@@ -267,6 +272,10 @@ public final class PeerLoad {
 
     private static long millis(final String word) {
         return TimeUnit.MILLISECONDS.toNanos(Long.parseLong(word));
+    }
+
+    private static int rate(final String[] words) {
+        return words.length > 2 ? Integer.parseInt(words[2]) : 0;
     }
 
     private static String oneLine(final String text) {

@@ -10,6 +10,11 @@ public interface PeerLock extends AutoCloseable {
     /** Returns the token of a grant, or withdraws the request and returns nothing if it is not granted promptly. */
     OptionalLong tryAcquire() throws Exception;
 
+    /** Returns the last payload of the resource of the lock's name, or null. The lock is held. */
+    default byte[] read() throws Exception {
+        throw new UnsupportedOperationException("this peer's adapter has no reads under a lock");
+    }
+
     /** Writes to the resource of the lock's name under the current grant, and returns whether that was accepted. */
     default boolean write(final byte[] payload) throws Exception {
         throw new UnsupportedOperationException("this peer's adapter has no writes under a lock");
@@ -25,6 +30,11 @@ public interface PeerLock extends AutoCloseable {
 
     /** Releases the lock, and throws if it was lost. */
     void release() throws Exception;
+
+    /** Releases the lock, without waiting for the response if the library can do that. */
+    default void startRelease() throws Exception {
+        release();
+    }
 
     @Override
     void close();

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Locks, writes and unlocks many resources in turn, back to back, with one call each. One thread calls it. */
 final class SingleCalls implements AutoCloseable {
-    private final List<LockCycles.Cycle> resources = new ArrayList<>();
+    private final List<Cycle> resources = new ArrayList<>();
 
     private final PeerClient client;
     private long calls;
@@ -15,7 +15,7 @@ final class SingleCalls implements AutoCloseable {
     SingleCalls(final PeerClient client, final int names, final int length, final String prefix) throws Exception {
         this.client = client;
         for (int i = 0; i < names; i++) {
-            resources.add(new LockCycles.Cycle(client, prefix + "-" + i, new Payload(i, length)));
+            resources.add(new Cycle(client, prefix + "-" + i, new Payload(i, length), Cycle.Steps.WRITE));
         }
     }
 

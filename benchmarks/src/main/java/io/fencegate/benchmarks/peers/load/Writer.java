@@ -1,6 +1,7 @@
 package io.fencegate.benchmarks.peers.load;
 
 import io.fencegate.benchmarks.driver.Block;
+import io.fencegate.benchmarks.driver.BlockingCalls;
 import io.fencegate.benchmarks.driver.Exchange;
 import io.fencegate.benchmarks.driver.WrongResponseException;
 
@@ -47,6 +48,13 @@ final class Writer implements Exchange, AutoCloseable {
                 throw new WrongResponseException("a pipelined write under a stale token was accepted");
             }
         }
+    }
+
+    /** Writes once, and then measures one block of reads, at most {@code rate} a second unless that is 0. */
+    Block read(final long durationNs, final int rate) throws Exception {
+        exchange();
+        return BlockingCalls.driver(() -> payload.check(client.read(resource)), rate)
+                .block(durationNs);
     }
 
     /** Reads back what was written last. */

@@ -64,8 +64,17 @@ class JobLoadsTest {
     }
 
     @Test
+    void aStaleReadUnderTheLockIsWrong() throws Exception {
+        try (LockCycles cycles = new LockCycles(store, 1, 64, Cycle.Steps.UPDATE, "update")) {
+            cycles.run(0, 0);
+            store.last = null;
+            assertWrong("what was read is not what was written last", () -> cycles.run(0, 0));
+        }
+    }
+
+    @Test
     void everyCycleOnANewNameCounts() throws Exception {
-        try (NewNameCycles cycles = new NewNameCycles(store, 64, "new")) {
+        try (NewNameCycles cycles = new NewNameCycles(store, 64, Cycle.Steps.WRITE, "new")) {
             assertEquals(3, cycles.run(3_000_000, 1000).exchanges());
             assertEquals(3, store.releases);
         }
@@ -73,7 +82,7 @@ class JobLoadsTest {
 
     @Test
     void aNewNameWithoutItsRecordIsWrong() throws Exception {
-        try (NewNameCycles cycles = new NewNameCycles(store, 64, "new")) {
+        try (NewNameCycles cycles = new NewNameCycles(store, 64, Cycle.Steps.WRITE, "new")) {
             cycles.run(0, 1000);
             cycles.checkStored();
             store.records = 0;
@@ -127,8 +136,8 @@ class JobLoadsTest {
     }
 
     private Block cycles() throws Exception {
-        try (LockCycles cycles = new LockCycles(store, 1, 64, "cycle")) {
-            return cycles.run(0);
+        try (LockCycles cycles = new LockCycles(store, 1, 64, Cycle.Steps.WRITE, "cycle")) {
+            return cycles.run(0, 0);
         }
     }
 
@@ -168,6 +177,11 @@ class JobLoadsTest {
 
         @Override
         public byte[] read(final String resource) {
+            return last;
+        }
+
+        @Override
+        public byte[] read() {
             return last;
         }
 

@@ -63,6 +63,14 @@ final class EtcdLock implements PeerLock {
         return granted.getHeader().getRevision();
     }
 
+    @Override
+    public byte[] read() throws Exception {
+        return EtcdPeer.await(kv.get(name)).getKvs().stream()
+                .map(found -> found.getValue().getBytes())
+                .findFirst()
+                .orElse(null);
+    }
+
     /** One transaction checks that the holder's key still exists, and stores the value. */
     @Override
     public boolean write(final byte[] payload) throws Exception {

@@ -55,6 +55,16 @@ final class ZooKeeperLock implements PeerLock {
         return OptionalLong.of(made.getCzxid());
     }
 
+    /** The grant was a write of this session, so the read needs no sync. */
+    @Override
+    public byte[] read() throws Exception {
+        try {
+            return curator.getData().forPath(valuePath);
+        } catch (final KeeperException.NoNodeException none) {
+            return null;
+        }
+    }
+
     /** One transaction checks that the holder's node still exists, and stores the value. */
     @Override
     public boolean write(final byte[] payload) throws Exception {

@@ -165,8 +165,10 @@ public final class ZooKeeperPeer implements Peer {
                     Op.check(fence, opened.get(0).getResultStat().getVersion()));
         }
 
+        /** A session's requests are served in order, so the sync need not be awaited. */
         @Override
         public byte[] read(final String resource) throws Exception {
+            curator.sync().forPath("/" + resource);
             return curator.getData().forPath("/" + resource);
         }
 
