@@ -19,7 +19,7 @@
             <artifactId>fencegate-client</artifactId>
             <version>${fencegate.version}</version>
         </dependency>
-        <!-- Brings Chronicle Queue, for JournalReplay. -->
+        <!-- For JournalReplay. -->
         <dependency>
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-journal</artifactId>

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.journal.AcceptedWrites;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
 import java.lang.management.ManagementFactory;
@@ -12,20 +13,20 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+/** Writes with the polling client, and reads the journal back. */
 @ExtendWith(FencegateExtension.class)
 class WriteAndReplayTest {
     @Test
-    void theTailerReadsEveryWrite(EmbeddedFencegate fencegate) throws Exception {
+    void theJournalHasEveryWrite(EmbeddedFencegate fencegate) throws Exception {
         var config = fencegate.clientConfig();
         ZeroAllocationWriter.main(config.aeronDirectoryName(), config.ingressEndpoints());
 
         var count = new AtomicLong();
-        var replay = new JournalReplay(write -> {
+        AcceptedWrites.readAll(fencegate.journalDirectory(), write -> {
             if (write.resource().equals("ticks")) {
                 assertEquals(count.getAndIncrement(), new UnsafeBuffer(write.payload()).getLong(0));
             }
         });
-        replay.replay(fencegate.journalDirectory());
         assertEquals(100_000, count.get());
     }
 
@@ -33,7 +34,8 @@ class WriteAndReplayTest {
     void theWriterAllocatesNothingPerWrite(EmbeddedFencegate fencegate) {
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         try (var client = FencegateClient.connect(fencegate.clientConfig());
-                var writer = client.open(client.acquire("probe", Duration.ofMinutes(1), Duration.ZERO).grant())) {
+                var writer = client.open(client.acquire("probe", Duration.ofMinutes(1), Duration.ZERO)
+                        .grant())) {
             var example = new ZeroAllocationWriter();
             example.write(writer, 50_000);
             long before = threads.getCurrentThreadAllocatedBytes();

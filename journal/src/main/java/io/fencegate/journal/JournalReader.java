@@ -17,11 +17,17 @@ import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecordChain;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.journal.sender.Identity;
+import io.fencegate.journal.sender.RecordIdentities;
+import io.fencegate.journal.sender.StoredOpens;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.BitSet;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Public API: reads a journal in order and verifies each record. It takes no lock and changes no files, so the gateway may be
@@ -46,6 +52,12 @@ public final class JournalReader implements AutoCloseable {
     private final long generationLast;
     private final RecordView record = new RecordView();
     private final ResourceNames names = new ResourceNames();
+    private final StoredOpens earlier;
+    private RecordIdentities identities;
+
+    /** The handles whose names are known. Null unless the others are looked up. */
+    private BitSet named;
+
     private ResourceOffsets offsets;
     private long validatedPosition = -1;
     private boolean hasNames;
@@ -69,6 +81,7 @@ public final class JournalReader implements AutoCloseable {
         this.mark = mark;
         this.isCopy = isCopy;
         fenceLog.skipUpgrade();
+        earlier = new StoredOpens(start.directory(), fenceLog.journalId(), start.start(), start::checkRetained);
         chain = new RecordChain(source, fenceLog.journalId(), start.start(), fenceLog.syncedPosition());
     }
 
@@ -130,7 +143,7 @@ public final class JournalReader implements AutoCloseable {
 
     /**
      * Loads the names that apply at the first record. If handles were reclaimed, stored names are valid only at their
-     * own position, so reading starts from an earlier checkpoint.
+     * own position, so reading starts from an earlier checkpoint, or else the names are looked up in the index.
      */
     private void loadNames() {
         if (start.isHistoryStart()) {
@@ -142,8 +155,7 @@ public final class JournalReader implements AutoCloseable {
         if (fenceLog.checkpoint().position() > start.start().position()) {
             if (hasReclaims) {
                 filter.clearHandle();
-                loadCheckpointNames(start.history());
-                restartFrom(start.history().checkpoint());
+                named = new BitSet();
             }
         } else if (hasReclaims || isReplicated() || loadFenceLogNames()) {
             restartFrom(fenceLog.checkpoint());
@@ -198,7 +210,25 @@ public final class JournalReader implements AutoCloseable {
         if (!isNameless) {
             names.put(handle, name);
         }
+        if (named != null && handle >= 0) {
+            named.set(handle);
+        }
         filter.resolveHandle(handle, name);
+    }
+
+    private void noteNameAndSender() {
+        if (record.kind() == RecordView.Kind.FENCE_RAISED) {
+            // Also for records before the mark, because later records carry only the handle.
+            putName(record.handle(), record.bytes());
+        } else if (named != null
+                && record.handle() >= 0
+                && !named.get(record.handle())
+                && record.position() >= filter.positionFrom()) {
+            putName(record.handle(), new UnsafeBuffer(earlier.resource(record).getBytes(StandardCharsets.UTF_8)));
+        }
+        if (identities != null) {
+            identities.onRecord(record);
+        }
     }
 
     /**
@@ -235,10 +265,7 @@ public final class JournalReader implements AutoCloseable {
                 throw ReadStart.rewritten(
                         source.file(), mark.position(), "the record at the mark has a different checksum");
             }
-            if (record.kind() == RecordView.Kind.FENCE_RAISED) {
-                // Also for records before the mark, because later records carry only the handle.
-                putName(record.handle(), record.bytes());
-            }
+            noteNameAndSender();
             if (offsets != null) {
                 offsets.onRecord(record);
             }
@@ -304,6 +331,31 @@ public final class JournalReader implements AutoCloseable {
         return offsets != null && delivered.kind() == RecordView.Kind.WRITE_ACCEPTED
                 ? offsets.next(delivered.handle()) - 1
                 : -1;
+    }
+
+    /**
+     * Internal: returns who sent a record's request. The reader must have been opened with {@link Replay#senders()}.
+     *
+     * @param delivered the record that the handler is receiving
+     * @return the identity, or null if the open of a write or a trim is no longer stored
+     */
+    public Identity sender(final RecordView delivered) {
+        return identities.sender(delivered);
+    }
+
+    /**
+     * Internal: returns who raised the fence of a record's resource, like {@link #sender}.
+     *
+     * @param delivered the record that the handler is receiving
+     * @param token of that fence
+     * @return the identity, or null if the fence has another token or is no longer stored
+     */
+    public Identity holder(final RecordView delivered, final long token) {
+        return delivered.handle() == RecordView.NO_HANDLE || token == 0 ? null : identities.holder(delivered, token);
+    }
+
+    void trackSenders() {
+        identities = new RecordIdentities(earlier);
     }
 
     /** {@return whether the reader has reached the last position given to {@link Replay#positions}} */
@@ -415,6 +467,11 @@ public final class JournalReader implements AutoCloseable {
         return start.history();
     }
 
+    /** Returns the point after which this reader reads. */
+    Checkpoint start() {
+        return start.start();
+    }
+
     JournalDirectory directory() {
         return start.directory();
     }
@@ -430,6 +487,6 @@ public final class JournalReader implements AutoCloseable {
     /** Closes the reader's files. */
     @Override
     public void close() {
-        CloseHelper.closeAll(source, fenceLog, start);
+        CloseHelper.closeAll(source, fenceLog, start, earlier);
     }
 }

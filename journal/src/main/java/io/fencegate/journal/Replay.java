@@ -26,6 +26,7 @@ public final class Replay {
     private final RecordFilter filter = new RecordFilter();
     private boolean isCopy;
     private boolean isNameless;
+    private boolean hasSenders;
     private JournalMark mark = JournalMark.BEGINNING;
 
     private Replay(final Path directory) {
@@ -61,6 +62,16 @@ public final class Replay {
      */
     public Replay nameless() {
         isNameless = true;
+        return this;
+    }
+
+    /**
+     * Internal: tracks who sent each record, for {@link JournalReader#sender}. The reader then allocates for each open.
+     *
+     * @return this builder
+     */
+    public Replay senders() {
+        hasSenders = true;
         return this;
     }
 
@@ -133,6 +144,9 @@ public final class Replay {
         final JournalReader reader = JournalReader.open(directory, filter, mark, isCopy, clock);
         if (isNameless) {
             reader.disableNames();
+        }
+        if (hasSenders) {
+            reader.trackSenders();
         }
         return reader;
     }

@@ -10,6 +10,7 @@ import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.segment.GenerationWriter;
+import io.fencegate.journal.sender.SenderTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,11 @@ final class SplitChild implements AutoCloseable {
      *
      * @param placeholder for the record at the start
      */
-    void beginAt(final TrimmedHistory history, final HistorySummary summary, final RecordCopy placeholder)
+    void beginAt(
+            final TrimmedHistory history,
+            final SenderTable senders,
+            final HistorySummary summary,
+            final RecordCopy placeholder)
             throws IOException {
         final Checkpoint start = history.checkpoint();
         table.restoreHeader(history);
@@ -79,6 +84,11 @@ final class SplitChild implements AutoCloseable {
         position = start.position() - 1;
         append(placeholder, start.generation(), true);
         final Path file = TrimmedHistory.prepare(directory, journalId, checkpoint(start.syncedPosition()), table);
+        final int[] parentHandles = new int[table.size()];
+        final FenceState resource = new FenceState();
+        handles.forEachInt((parent, own) ->
+                parentHandles[own] = table.read(own, resource).isVacant() ? RecordView.NO_HANDLE : parent);
+        senders.appendTo(file, table.size(), own -> parentHandles[own], parent -> 0);
         summary.appendTo(file, table);
         Files.move(file, directory.trimmed(position), StandardCopyOption.ATOMIC_MOVE);
     }

@@ -11,6 +11,7 @@ import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecordChain;
 import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.journal.sender.SenderTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -107,9 +108,11 @@ final class SplitHistory implements AutoCloseable {
             }
             placeholder.placeholderFor(record);
         }
-        for (final SplitChild child : children) {
-            // Each child drops the others' resources from its summary.
-            child.beginAt(history, HistorySummary.read(directory), placeholder);
+        try (SenderTable senders = SenderTable.read(directory)) {
+            for (final SplitChild child : children) {
+                // Each child drops the others' resources from its summary.
+                child.beginAt(history, senders, HistorySummary.read(directory), placeholder);
+            }
         }
     }
 

@@ -1,20 +1,22 @@
 package io.fencegate.journal;
 
-import io.fencegate.journal.disk.JournalDirectory;
-import io.fencegate.journal.queue.SegmentSearch;
+import io.fencegate.journal.index.segment.IndexedSegment;
+import io.fencegate.journal.index.segment.SegmentCatalog;
 import io.fencegate.journal.recovery.Checkpoint;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.RecordHandler;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
+import org.agrona.collections.MutableLong;
 
 /**
- * Finds the positions of a time range from the first record of each segment. The clock may step between segments. If it
- * steps away and back within one, or back within the last, the records in between can be missed; {@link Replay#times}
- * alone reads every record and misses none.
+ * Finds the positions of a time range from the earliest and latest time of each segment, so it misses no record however
+ * the clock has stepped. It gets those from the index, and reads only the segments that have none, such as the last.
  */
 public final class TimeSearch {
+    private static final int POLL_LIMIT = 1024;
+
     private TimeSearch() {}
 
     /**
@@ -25,48 +27,55 @@ public final class TimeSearch {
      */
     public record Positions(long first, long last) {}
 
-    private record Start(long position, Instant time) {}
-
     /**
      * Searches a journal, whose gateway may be running.
      *
      * @param directory of the journal
-     * @param since start of the time range
-     * @param until its end
-     * @return the positions of the segments that overlap the range, or empty if none does
+     * @param sinceNs start of the time range, in nanoseconds since the epoch
+     * @param untilNs its end
+     * @param onPosition receives the position of each segment that is searched, from the last to the first
+     * @return the positions from the first segment that overlaps the range to the last, or empty if none does
      */
-    public static Optional<Positions> find(final Path directory, final Instant since, final Instant until) {
-        final List<Start> starts = starts(directory);
-        long first = Long.MAX_VALUE;
-        long last = 0;
-        for (int i = 0; i < starts.size(); i++) {
-            final Start start = starts.get(i);
-            final Start end = i + 1 < starts.size() ? starts.get(i + 1) : new Start(Long.MAX_VALUE, Instant.MAX);
-            // After a step back, the segment may hold any time.
-            final boolean hasStepped = end.time.isBefore(start.time);
-            if (hasStepped || !start.time.isAfter(until) && !end.time.isBefore(since)) {
-                first = Math.min(first, Math.min(start.position, end.position));
-                last = Math.max(last, end.position);
-            }
-        }
-        return last == 0 ? Optional.empty() : Optional.of(new Positions(first, last));
-    }
-
-    private static List<Start> starts(final Path path) {
-        final JournalDirectory directory = new JournalDirectory(path);
-        final List<Start> starts = new ArrayList<>();
-        try (JournalReader reader = JournalReader.open(path)) {
-            final SegmentSearch search = new SegmentSearch(directory, reader.journalId(), Checkpoint.NONE);
-            for (final long generation : directory.generations()) {
-                for (final int segment : directory.segments(generation)) {
-                    final long position = search.positionFirst(generation, segment);
-                    final long timestampNs = search.timestampFirstNs(generation, segment);
-                    if (position > 0 && timestampNs != Long.MAX_VALUE) {
-                        starts.add(new Start(position, Instant.ofEpochSecond(0, timestampNs)));
-                    }
+    public static Optional<Positions> find(
+            final Path directory, final long sinceNs, final long untilNs, final LongConsumer onPosition) {
+        try (JournalReader tail = Replay.of(directory)
+                        .positions(Long.MAX_VALUE, Long.MAX_VALUE)
+                        .nameless()
+                        .open();
+                SegmentCatalog catalog = SegmentCatalog.readOnly(tail.directory(), tail.journalId())) {
+            final Checkpoint sealedEnd = tail.start();
+            long first = sealedEnd.position() + 1;
+            long last = mayReach(directory, first, untilNs) ? Long.MAX_VALUE : 0;
+            catalog.load(sealedEnd, tail.positionFirst() - 1);
+            for (IndexedSegment segment = catalog.before(catalog.last());
+                    segment != null;
+                    segment = catalog.before(segment)) {
+                final IndexedSegment searched = segment;
+                onPosition.accept(segment.positionFirst());
+                if (catalog.await(() -> catalog.mayOverlap(searched, sinceNs, untilNs))) {
+                    first = segment.positionFirst();
+                    last = Math.max(last, segment.positionLast());
                 }
             }
+            return last == 0 ? Optional.empty() : Optional.of(new Positions(first, last));
         }
-        return starts;
+    }
+
+    /** Returns whether a record from a position on may be as early as a time. */
+    private static boolean mayReach(final Path directory, final long position, final long timeNs) {
+        final MutableLong earliestNs = new MutableLong(Long.MAX_VALUE);
+        final RecordHandler handler = record -> earliestNs.set(Math.min(earliestNs.get(), record.timestampNs()));
+        try (JournalReader reader = Replay.of(directory)
+                .positions(position, Long.MAX_VALUE)
+                .nameless()
+                .open()) {
+            int polled;
+            do {
+                polled = reader.poll(handler, POLL_LIMIT);
+            } while (polled > 0 && earliestNs.get() > timeNs);
+            return earliestNs.get() <= timeNs;
+        } catch (final JournalCorruptException | JournalTrimmedException reportedByTheCallersReader) {
+            return true;
+        }
     }
 }

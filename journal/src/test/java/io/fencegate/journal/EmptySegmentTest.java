@@ -15,7 +15,6 @@ import io.fencegate.journal.segment.Segments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -95,8 +94,11 @@ class EmptySegmentTest {
         assertEquals(
                 POSITION_LAST, JournalHash.of(path, 1, POSITION_LAST, false).positionLast());
         assertNull(new JournalRepair(path).look().damage());
-        final Instant late = Instant.ofEpochSecond(POSITION_LAST + 1);
-        assertTrue(TimeSearch.find(path, late, late).orElseThrow().last() >= POSITION_LAST);
+        final long lateNs = TimeUnit.SECONDS.toNanos(POSITION_LAST);
+        assertTrue(TimeSearch.find(path, lateNs, lateNs, position -> {})
+                        .orElseThrow()
+                        .last()
+                >= POSITION_LAST);
         final JournalBackup.Result backup = JournalBackup.run(path, root.resolve("backups"), progress -> {});
         assertEquals(POSITION_LAST, backup.position());
     }

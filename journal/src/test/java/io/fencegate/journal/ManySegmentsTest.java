@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.CachedNanoClock;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,7 +57,7 @@ class ManySegmentsTest {
         }
         assertFewListings("audit", () -> assertNull(JournalVerifier.verify(path).violation()));
         assertFewListings("digest", () -> JournalHash.of(path, 1, sequence, false));
-        assertFewListings("time search", () -> TimeSearch.find(path, Instant.EPOCH, Instant.MAX));
+        assertFewListings("time search", () -> TimeSearch.find(path, 0, Long.MAX_VALUE, position -> {}));
         assertFewListings(
                 "repair", () -> assertNull(new JournalRepair(path).look().damage()));
         assertFewListings("start", () -> JournalFixture.open(path).close());

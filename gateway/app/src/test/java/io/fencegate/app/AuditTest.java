@@ -338,7 +338,7 @@ class AuditTest implements RecoveryHandler {
 
         final String verified = audit(0, "--verify").out().strip();
         assertTrue(verified.endsWith("; trimmed below " + first.replace("positionFirst", "position")), verified);
-        assertTrue(audit(0).err().contains(first), "the rows tell it too");
+        assertTrue(audit(1).err().contains(first), "the rows tell it too");
         assertTrue(audit(1, "--against", hash).err().contains("TRIMMED: "));
         final InProcess young = InProcess.run("journal", "retain", directory.toString(), "--older-than", "7d");
         assertEquals(first + " segments=0 bytes=0\n", young.out(), young.err());

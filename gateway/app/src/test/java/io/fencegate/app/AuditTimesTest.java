@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +32,7 @@ class AuditTimesTest {
             }
             journal.at(START.plusSeconds(3600L * 7));
             journal.refuse(0, 5, 6, "host-4");
+            journal.index(directory);
         }
     }
 
@@ -72,6 +74,76 @@ class AuditTimesTest {
 
         assertEquals(2 * 16_001, audit.out().lines().count(), audit.err());
         assertTrue(audit.out().lines().allMatch(row -> row.contains("host-2") || row.contains("host-3")));
+    }
+
+    @Test
+    void aRecordIsFoundAlthoughTheClockSteppedAwayAndBackWithinItsSegment(@TempDir final Path stepped) {
+        try (SampleJournal journal = new SampleJournal(stepped, 1 << 20)) {
+            journal.at(START);
+            journal.fence(0, "orders", 1, "host");
+            journal.at(START.plusSeconds(86_400));
+            journal.write(0, 1, 1);
+            journal.at(START);
+            journal.write(0, 1, 2, 20_000);
+            assertEquals(1, writesSince(stepped, "2090-01-02T00:00Z"));
+            journal.index(stepped);
+        }
+        assertEquals(1, writesSince(stepped, "2090-01-02T00:00Z"));
+    }
+
+    private static long writesSince(final Path journal, final String time) {
+        return InProcess.run("audit", journal.toString(), "--since", time, "--json")
+                .out()
+                .lines()
+                .count();
+    }
+
+    /** The holder's fence is at the journal's start, and a reclaim makes the checkpoint's names useless. */
+    @Test
+    void aQueryForOneMinuteReadsLittleMoreOfAJournalThatIsTenTimesAsLarge(@TempDir final Path root) throws IOException {
+        final long small = bytesReadForOneMinute(root.resolve("small"), 5);
+        final long large = bytesReadForOneMinute(root.resolve("large"), 50);
+
+        assertTrue(large < small * 3 / 2, "small=" + small + " large=" + large);
+    }
+
+    private static long bytesReadForOneMinute(final Path journal, final int minutes) throws IOException {
+        final int writes = 7000;
+        try (SampleJournal sample = new SampleJournal(journal, 1 << 20, 64 << 10)) {
+            sample.at(START);
+            sample.fence(0, "gone", 1, "nobody");
+            sample.reclaim(0, 1);
+            sample.fence(0, "orders", 2, "leader");
+            for (int minute = 0; minute < minutes; minute++) {
+                sample.at(START.plusSeconds(60L * minute));
+                sample.write(0, 2, minute * writes + 1, (minute + 1) * writes);
+            }
+            sample.index(journal);
+        }
+        assertEquals(
+                0, InProcess.run("journal", "checkpoint", journal.toString()).exitCode());
+        final Instant since = START.plusSeconds(60L * (minutes * 3 / 5));
+        final String[] query = ("audit " + journal + " --resource orders --json --since " + since + " --until "
+                        + since.plusSeconds(59))
+                .split(" ");
+
+        // The first run loads classes.
+        final List<String> rows = InProcess.run(query).out().lines().toList();
+        assertEquals(
+                writes,
+                rows.stream()
+                        .filter(row -> row.contains("\"label\":\"leader\""))
+                        .count());
+        final long before = bytesRead();
+        assertEquals(0, InProcess.run(query).exitCode());
+        final long read = bytesRead() - before;
+        assertTrue(read > 1 << 20, "the query ran on another thread");
+        return read;
+    }
+
+    private static long bytesRead() throws IOException {
+        return Long.parseLong(
+                Files.readAllLines(Path.of("/proc/thread-self/io")).getFirst().replace("rchar: ", ""));
     }
 
     @Test

@@ -7,6 +7,8 @@ import io.fencegate.journal.JournalConfig;
 import io.fencegate.journal.RaisedFence;
 import io.fencegate.journal.Refusal;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.index.IndexListener;
+import io.fencegate.journal.index.JournalIndex;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.recovery.RecoveryHandler;
@@ -19,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Writes a journal with chosen times and holders. */
-final class SampleJournal implements AutoCloseable, RecoveryHandler {
+final class SampleJournal implements AutoCloseable, RecoveryHandler, IndexListener {
     private final UnsafeBuffer payload = new UnsafeBuffer(new byte[64]);
     private final int crc = new PayloadCrc().compute(payload, 0, payload.capacity());
     private final Journal journal;
@@ -76,6 +78,30 @@ final class SampleJournal implements AutoCloseable, RecoveryHandler {
                         .payload(5, 0xCAFE)
                         .resource(handle, fence)
                         .identity(utf8(label), utf8("")));
+    }
+
+    /** Writes the index files, as a running gateway does. */
+    void index(final Path directory) {
+        journal.sync();
+        try (JournalIndex index = new JournalIndex(journal, directory, 0, this)) {
+            while (index.advance(journal.position()) || index.buildMissing() > 0) {}
+        }
+    }
+
+    /** Reclaims the fence of a resource without records. */
+    void reclaim(final int handle, final long token) {
+        journal.appender().appendFenceReclaimed(handle, token);
+        journal.fenceLog().appendReclaim(handle, token);
+    }
+
+    @Override
+    public void onChange(final int key) {
+        // Nobody reads.
+    }
+
+    @Override
+    public void onReset() {
+        // Nobody reads.
     }
 
     /** Leaves a journal as power loss does: with a token ceiling, and without its witness in shared memory. */

@@ -68,18 +68,15 @@ public final class HistorySummary {
 
     private boolean tryDecode(final Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            final ByteBuffer footer = readLast(channel, FOOTER_LENGTH);
-            final int generations = footer.getInt();
-            final int runs = footer.getInt();
-            final int checksum = footer.getInt();
-            final long length = lengthOf(generations, runs);
-            if (footer.getLong() != MAGIC
-                    || (generations | runs) < 0
-                    || length > Math.min(channel.size(), LENGTH_MAX)) {
+            final long start = startIn(channel);
+            if (start < 0) {
                 return false;
             }
-            final ByteBuffer bytes = readLast(channel, (int) length);
-            if (checksumOf(bytes) != checksum) {
+            final ByteBuffer bytes = readLast(channel, (int) (channel.size() - start));
+            final int generations =
+                    bytes.position(bytes.capacity() - FOOTER_LENGTH).getInt();
+            final int runs = bytes.getInt();
+            if (checksumOf(bytes) != bytes.getInt()) {
                 return false;
             }
             bytes.position(GAP_LENGTH);
@@ -91,6 +88,21 @@ public final class HistorySummary {
             }
             return true;
         }
+    }
+
+    /** Returns the file offset of the summary in a {@code trimmed} file, or -1 if it has no valid footer. */
+    public static long startIn(final FileChannel channel) throws IOException {
+        if (channel.size() < FOOTER_LENGTH) {
+            return -1;
+        }
+        final ByteBuffer footer = readLast(channel, FOOTER_LENGTH);
+        final int generations = footer.getInt();
+        final int runs = footer.getInt();
+        final long length = lengthOf(generations, runs);
+        final boolean isValid = footer.getLong(FOOTER_LENGTH - Long.BYTES) == MAGIC
+                && (generations | runs) >= 0
+                && length <= Math.min(channel.size(), LENGTH_MAX);
+        return isValid ? channel.size() - length : -1;
     }
 
     private static ByteBuffer readLast(final FileChannel channel, final int length) throws IOException {

@@ -11,6 +11,7 @@ import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.journal.sender.EarlierOpens;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
@@ -36,6 +37,7 @@ public final class JournalIndex implements AutoCloseable {
     private final StoredRecords stored;
     private final IndexListener listener;
     private final ResourceLog log;
+    private final EarlierOpens earlier;
     private RuntimeException failure;
     private boolean isLoaded;
     private boolean hasReclaims;
@@ -56,6 +58,7 @@ public final class JournalIndex implements AutoCloseable {
         stored = journal.openStored();
         this.listener = listener;
         log = new ResourceLog(ledger, catalog, removed, stored);
+        earlier = new EarlierOpens(catalog, removed, Long.MAX_VALUE);
     }
 
     /**
@@ -257,6 +260,11 @@ public final class JournalIndex implements AutoCloseable {
     /** Returns the view of one resource, which is always the same object. */
     public ResourceLog log() {
         return log;
+    }
+
+    /** Returns the lookup of the sender and the name of an indexed or kept record. */
+    public EarlierOpens earlier() {
+        return earlier;
     }
 
     /** Returns the order of the resources that have a record or a mark. */

@@ -5,15 +5,20 @@ import io.fencegate.journal.fencelog.HistorySummary;
 import io.fencegate.journal.fencelog.TrimmedHistory;
 import io.fencegate.journal.index.segment.IndexPendingException;
 import io.fencegate.journal.kept.KeptRecords;
+import io.fencegate.journal.recovery.FenceLedger;
+import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.sender.EarlierOpens;
+import io.fencegate.journal.sender.SenderTable;
 import org.agrona.CloseHelper;
 
 /**
  * What retention has left of the records up to the start of history: the kept files, and each resource's state at that
  * point. Damage to either affects only the lookups that need it.
  */
-final class RemovedHistory implements AutoCloseable {
+final class RemovedHistory implements EarlierOpens.Removed, AutoCloseable {
     private final StoredLedger atStart = new StoredLedger();
+    private final FenceState resource = new FenceState();
     private final JournalDirectory directory;
     private final KeptRecords kept;
     private JournalCorruptException keptDamage;
@@ -21,6 +26,9 @@ final class RemovedHistory implements AutoCloseable {
 
     /** Null until its first use. */
     private HistorySummary summary;
+
+    /** Null until its first use. */
+    private SenderTable senders;
 
     RemovedHistory(final JournalDirectory directory, final long journalId) {
         this.directory = directory;
@@ -47,12 +55,14 @@ final class RemovedHistory implements AutoCloseable {
         if (positionStart != before) {
             atStart.close();
             summary = null;
+            CloseHelper.close(senders);
+            senders = null;
         }
         return isChanged || positionStart != before;
     }
 
-    /** Returns the position after which history starts, or 0. */
-    long positionStart() {
+    @Override
+    public long positionStart() {
         return positionStart;
     }
 
@@ -78,9 +88,7 @@ final class RemovedHistory implements AutoCloseable {
             final long position = atStart.checkpoint().position();
             if (position != positionStart) {
                 atStart.close();
-                // The caller refreshes before it believes this.
-                throw new JournalCorruptException(
-                        directory.root().toString(), positionStart, "history starts elsewhere: position=" + position);
+                throw startsElsewhere(position);
             }
         }
         if (!atStart.loadSome()) {
@@ -90,7 +98,31 @@ final class RemovedHistory implements AutoCloseable {
     }
 
     @Override
+    public SenderTable senders() {
+        if (senders == null) {
+            senders = SenderTable.read(directory);
+        }
+        if (senders.position() != positionStart) {
+            throw startsElsewhere(senders.position());
+        }
+        return senders;
+    }
+
+    @Override
+    public String nameAtStart(final int handle) {
+        final FenceLedger ledger = atStart().ledger();
+        return handle < ledger.size() && !ledger.read(handle, resource).isVacant() ? resource.nameText() : "";
+    }
+
+    /** The caller refreshes before it believes this. */
+    private JournalCorruptException startsElsewhere(final long position) {
+        return new JournalCorruptException(
+                directory.root().toString(), positionStart, "history starts elsewhere: position=" + position);
+    }
+
+    @Override
     public void close() {
-        CloseHelper.closeAll(kept, atStart);
+        CloseHelper.closeAll(kept, atStart, senders);
+        senders = null;
     }
 }

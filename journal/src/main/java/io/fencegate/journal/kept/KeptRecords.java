@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 import org.agrona.CloseHelper;
 
 /**
@@ -184,6 +185,29 @@ public final class KeptRecords implements AutoCloseable {
             }
         }
         return -1;
+    }
+
+    /** Returns the position of a handle's oldest kept record, of any incarnation, or {@link Long#MAX_VALUE}. */
+    public long positionFirst(final int handle) {
+        for (int i = 0; i < files.size(); i++) {
+            if (files.get(i).findRun(handle, run)) {
+                reader.read(run, run.offsetFirst(), first);
+                return first.position();
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** Reads all kept records of a handle, of any incarnation, oldest first. The consumer also gets their offsets. */
+    public void forEach(final int handle, final ObjLongConsumer<RecordView> consumer) {
+        for (final KeptFile file : files) {
+            if (file.findRun(handle, run)) {
+                for (long offset = run.offsetFirst(); offset < run.offsetEnd(); offset++) {
+                    reader.read(run, offset, first);
+                    consumer.accept(first, offset);
+                }
+            }
+        }
     }
 
     /** Adds the bytes that each handle's records take in the kept files to the array's element for that handle. */

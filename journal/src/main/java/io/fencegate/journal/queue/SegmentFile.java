@@ -38,6 +38,10 @@ final class SegmentFile implements AutoCloseable {
     private static final int WINDOW_LENGTH = 256 << 10;
 
     private static final int READ_AHEAD_LENGTH = 1024;
+
+    /** Chronicle's header and its two indexes. */
+    private static final int METADATA_DOCUMENTS = 3;
+
     private static final int HEADER_WINDOW_LENGTH = 32 << 10;
     private static final int HEADER_SEARCH_LENGTH = 256 << 10;
     private static final int DOCUMENT_LENGTH_MAX = DOCUMENT_HEADER_LENGTH + JournalLimits.RECORD_LENGTH_MAX;
@@ -140,16 +144,33 @@ final class SegmentFile implements AutoCloseable {
     }
 
     /**
-     * Searches for the segment header without using Chronicle's metadata before it, which may be damaged. Returns false
+     * Finds the segment header, and searches for it if Chronicle's metadata before it is damaged. Returns false
      * if the segment's creation was not completed.
      */
     boolean readHeader() throws IOException {
         // Search twice: a gateway may have written the header and records during the first search.
-        if (!hasHeader && findsOnlyRecords() && findsOnlyRecords()) {
+        if (!hasHeader && !tryHeaderAfterMetadata() && findsOnlyRecords() && findsOnlyRecords()) {
             headerDefect = "segment header is damaged";
             hasHeader = true;
         }
         return hasHeader;
+    }
+
+    /** Skips intact metadata with a few short reads. */
+    private boolean tryHeaderAfterMetadata() throws IOException {
+        long at = 0;
+        for (int i = 0; i <= METADATA_DOCUMENTS && at < HEADER_SEARCH_LENGTH; i++) {
+            fill(at, READ_AHEAD_LENGTH);
+            if (SegmentHeader.isAt(window, DOCUMENT_HEADER_LENGTH, windowLength - DOCUMENT_HEADER_LENGTH)) {
+                applyHeader(DOCUMENT_HEADER_LENGTH);
+                return true;
+            }
+            if (windowLength < DOCUMENT_HEADER_LENGTH || (headerInWindow(at) & META_DATA) == 0) {
+                return false;
+            }
+            at = endOf(at, headerInWindow(at));
+        }
+        return false;
     }
 
     private boolean findsOnlyRecords() throws IOException {

@@ -49,6 +49,8 @@ public final class RecordFilter {
     public void resolveHandle(final int newHandle, final DirectBuffer newName) {
         if (name != null && isNamed(newName)) {
             handle = newHandle;
+        } else if (newHandle == handle) {
+            clearHandle();
         }
     }
 

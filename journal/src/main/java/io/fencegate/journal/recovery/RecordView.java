@@ -490,6 +490,16 @@ public final class RecordView {
         return text(principal);
     }
 
+    /** {@return internal: the bytes of the {@link #label()}, valid until the next read} */
+    public DirectBuffer labelBytes() {
+        return label;
+    }
+
+    /** {@return internal: the bytes of the {@link #principal()}, valid until the next read} */
+    public DirectBuffer principalBytes() {
+        return principal;
+    }
+
     private static String text(final DirectBuffer utf8) {
         return utf8.capacity() == 0 ? "" : utf8.getStringWithoutLengthUtf8(0, utf8.capacity());
     }

@@ -21,6 +21,7 @@ import io.fencegate.journal.recovery.HistoryBegin;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.retention.Renumbering.Place;
+import io.fencegate.journal.sender.SenderTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -240,16 +241,16 @@ public final class Removal implements AutoCloseable {
                 SurvivorBuffer buffer = new SurvivorBuffer(change);
                 TrimmedHistory before = TrimmedHistory.open(journal);
                 QueueRecordSource records = new QueueRecordSource(journal, journalId, false);
+                SenderTable senders = SenderTable.read(journal);
                 FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
             final HistorySummary summary = HistorySummary.read(journal);
-            final StepReplay step = new StepReplay(before.checkpoint(), table, buffer);
+            final StepReplay step = new StepReplay(before.checkpoint(), table, buffer, senders);
             final Checkpoint start = HistoryBegin.advance(before, records, journalId, target, table, record -> {
                 summary.add(record, table);
                 return step.test(record);
             });
             buffer.flush();
-            final Path trimmed = TrimmedHistory.prepare(journal, journalId, start, table);
-            summary.appendTo(trimmed, table);
+            final Path trimmed = prepare(start, table, senders, summary);
             return fenceLog.isNumbered()
                     ? change.commitStart(start.position(), trimmed, start.position(), survivors::confirm)
                     // A mark shows that the journal is numbered by now, and the next checkpoint will allow copies.
@@ -266,22 +267,45 @@ public final class Removal implements AutoCloseable {
         try (KeptChange change = new KeptChange(directory, journalId, onStep);
                 TrimmedHistory before = TrimmedHistory.open(journal);
                 QueueRecordSource records = new QueueRecordSource(journal, journalId, false);
+                SenderTable senders = SenderTable.read(journal);
                 FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
             final SegmentBounds bounds = new SegmentBounds(before.checkpoint());
             final MutableBoolean needsCopy = new MutableBoolean();
             final HistorySummary summary = HistorySummary.read(journal);
             final Checkpoint start = HistoryBegin.advance(before, records, journalId, target, table, record -> {
                 summary.add(record, table);
+                senders.add(record, false);
                 needsCopy.set(copy.placeOf(record, table) != null && survivors.isKept(record.handle()));
                 return !needsCopy.get() && !bounds.beginsSegment(record);
             });
             if (needsCopy.get()) {
                 return false;
             }
-            final Path trimmed = TrimmedHistory.prepare(journal, journalId, start, table);
-            summary.appendTo(trimmed, table);
+            final Path trimmed = prepare(start, table, senders, summary);
             countIfCancelled(change.commitStart(start.position(), trimmed, list.positionCopied(), survivors::confirm));
             return true;
+        }
+    }
+
+    /** Writes and syncs a new start of history in a temporary file. */
+    private Path prepare(
+            final Checkpoint start, final FenceLedger table, final SenderTable senders, final HistorySummary summary)
+            throws IOException {
+        try (KeptRecords kept = new KeptRecords(journal, journalId)) {
+            kept.refresh();
+            final Path trimmed = TrimmedHistory.prepare(journal, journalId, start, table);
+            senders.appendTo(trimmed, table.size(), handle -> handle, handle -> positionKept(kept, handle));
+            summary.appendTo(trimmed, table);
+            return trimmed;
+        }
+    }
+
+    /** A damaged kept file must not stop retention, and may hold any position. */
+    private static long positionKept(final KeptRecords kept, final int handle) {
+        try {
+            return kept.positionFirst(handle);
+        } catch (final JournalCorruptException damaged) {
+            return 0;
         }
     }
 
@@ -336,8 +360,16 @@ public final class Removal implements AutoCloseable {
         private final FenceLedger table;
         private final SurvivorBuffer buffer;
         private final SegmentBounds bounds;
+        private final SenderTable senders;
+        private final long sendersLengthBefore;
 
-        StepReplay(final Checkpoint start, final FenceLedger table, final SurvivorBuffer buffer) {
+        StepReplay(
+                final Checkpoint start,
+                final FenceLedger table,
+                final SurvivorBuffer buffer,
+                final SenderTable senders) {
+            this.senders = senders;
+            sendersLengthBefore = senders.length();
             this.table = table;
             this.buffer = buffer;
             bounds = new SegmentBounds(start);
@@ -349,14 +381,17 @@ public final class Removal implements AutoCloseable {
             if (place != null) {
                 buffer.add(record, place.incarnation(), place.offset());
             }
+            senders.add(record, place != null);
             return !bounds.beginsSegment(record) || hasRoomForSegment();
         }
 
         /** A copy of the smallest records takes up to twice their space in a segment. */
         private boolean hasRoomForSegment() {
             final long stateLength = (long) table.size() * RESOURCE_LENGTH;
-            final long needed = 2 * (buffer.lengthBuffered() + segments.length(bounds.segment)) + stateLength;
-            return buffer.lengthTotal() < Math.max(STEP_COPIED_LENGTH, stateLength) && needed < directory.freeLength();
+            final long needed =
+                    2 * (buffer.lengthBuffered() + segments.length(bounds.segment)) + stateLength + senders.length();
+            final long collected = buffer.lengthTotal() + senders.length() - sendersLengthBefore;
+            return collected < Math.max(STEP_COPIED_LENGTH, stateLength) && needed < directory.freeLength();
         }
     }
 }

@@ -4,28 +4,17 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.journal.BackupChoice;
 import io.fencegate.app.journal.JournalDirectoryCommand;
-import io.fencegate.app.lifecycle.ShutdownSignal;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalHash;
-import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalReport;
-import io.fencegate.journal.JournalTrimmedException;
 import io.fencegate.journal.JournalVerifier;
-import io.fencegate.journal.Replay;
-import io.fencegate.journal.TimeSearch.Positions;
-import io.fencegate.journal.recovery.Cut;
 import io.fencegate.journal.recovery.JournalCorruptException;
-import io.fencegate.journal.recovery.RecordHandler;
-import io.fencegate.journal.recovery.RecordView.Kind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,7 +25,8 @@ import picocli.CommandLine.Option;
         name = "audit",
         description = {
             "Print, verify or hash the records of a journal.",
-            "Opens the journal read-only, so the gateway may be running."
+            "Opens the journal read-only, so the gateway may be running. Each part of the range that it cannot see,"
+                    + " such as one that retention has removed, is printed as a row of the kind gap."
         },
         footer = {
             "",
@@ -47,14 +37,11 @@ import picocli.CommandLine.Option;
             "  $ fencegate audit ~/.local/state/fencegate --hash",
             "  hash=1-4:5f2c...",
             "",
-            "Exit codes: 0 success; 1 retention removed the hashed records;"
+            "Exit codes: 0 success; 1 the answer has a gap, or retention removed the hashed records;"
                     + " 2 invalid usage, or no journal; 4 the journal is damaged, violates a fencing rule or does"
                     + " not match the hash."
         })
 public final class AuditCommand extends JournalDirectoryCommand {
-    private static final int POLL_LIMIT = 1024;
-    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(5);
-
     @Option(
             names = "--verify",
             description = "Verify checksums and positions, that each resource's tokens never decrease (S3),"
@@ -64,6 +51,18 @@ public final class AuditCommand extends JournalDirectoryCommand {
 
     @Option(names = "--resource", paramLabel = "NAME", description = "Print only records of this resource.")
     private String resource;
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "PREFIX",
+            description = "Print only records of the resources whose names start with PREFIX.")
+    private String prefix = "";
+
+    @Option(
+            names = "--payloads",
+            description =
+                    "Print JSON lines with each write's payload: as text if it is UTF-8, and otherwise as Base64.")
+    private boolean payloads;
 
     @Option(
             names = "--from",
@@ -123,13 +122,16 @@ public final class AuditCommand extends JournalDirectoryCommand {
 
     @Override
     protected int execute(final Path directory) {
-        format = json() ? RowFormat.JSON : format;
-        if ((against != null || hash) && (verify || resource != null || incidents || follow)) {
+        if (payloads && format == RowFormat.CSV) {
+            throw new CommandException(ExitCode.USAGE, "--payloads prints JSON lines; leave out --format csv");
+        }
+        format = json() || payloads ? RowFormat.JSON : format;
+        if ((against != null || hash) && (verify || hasFilter() || follow)) {
             // A hash covers a fixed, unfiltered range of records, and proves nothing about later ones.
             throw new CommandException(
                     ExitCode.USAGE,
-                    "--hash and --against cannot be combined with --verify, --resource, --incidents or"
-                            + " --follow; run separate commands");
+                    "--hash and --against cannot be combined with --verify, --resource, --prefix, --incidents,"
+                            + " --payloads or --follow; run separate commands");
         }
         times.parse();
         if (times.isGiven() && (against != null || hash) || times.hasEnd() && follow) {
@@ -146,9 +148,7 @@ public final class AuditCommand extends JournalDirectoryCommand {
         }
         final BackupChoice choice = BackupChoice.of(directory, terminal());
         final Path journal = choice.journal();
-        if (!verify) {
-            choice.warnIfDamaged(terminal());
-        }
+        final boolean isDamagedBackup = !verify && choice.warnIfDamaged(terminal());
         if (against != null) {
             return compare(journal).code();
         }
@@ -156,100 +156,25 @@ public final class AuditCommand extends JournalDirectoryCommand {
             printHash(hashOf(journal, from, last()));
             return ExitCode.DONE.code();
         }
-        if (!verify || resource != null || from > 1 || to != null || incidents || times.isGiven()) {
-            printRows(journal);
-        }
-        return (verify ? printReport(journal) : ExitCode.DONE).code();
+        final boolean hasRows = !verify || hasFilter() || from > 1 || to != null || times.isGiven();
+        final ExitCode answer = hasRows ? printRows(journal, isDamagedBackup) : ExitCode.DONE;
+        final ExitCode verified = verify ? printReport(journal) : ExitCode.DONE;
+        return (verified == ExitCode.DONE ? answer : verified).code();
     }
 
     private long last() {
         return to == null ? Long.MAX_VALUE : to;
     }
 
-    private void printRows(final Path journal) {
-        final RowPrinter rows = new RowPrinter(terminal(), format, wide);
-        final Optional<Positions> positions = times.positions(journal)
-                .filter(found -> found.first() <= last() && found.last() >= from)
-                .map(found -> new Positions(Math.max(from, found.first()), Math.min(last(), found.last())));
-        positions.ifPresent(found -> printRows(journal, found.first(), found.last(), rows));
-        if (times.isGiven() && rows.isEmpty() && !follow) {
-            rows.flush();
-            terminal().printNotice("no matching record is in the time range:" + times.describe());
-        }
+    private boolean hasFilter() {
+        return resource != null || !prefix.isEmpty() || incidents || payloads;
     }
 
-    private void printRows(final Path journal, final long first, final long last, final RowPrinter rows) {
-        // The replay is not filtered by time, because the fences raised before --since must be seen too.
-        final Replay replay = Replay.of(journal).positions(first, last);
-        rows.earlier(new EarlierFences(journal, first, copy));
-        if (resource != null) {
-            replay.resource(resource);
-        }
-        if (incidents) {
-            replay.kinds(Kind.REQUEST_REFUSED, Kind.GENERATION_STARTED, Kind.FENCE_RAISED);
-        }
-        if (copy) {
-            replay.copy();
-        }
-        try (JournalReader reader = replay.open()) {
-            if (first < reader.positionFirst()) {
-                terminal().printNotice("retention removed earlier records: positionFirst=" + reader.positionFirst());
-            }
-            final RecordHandler handler = record -> {
-                if (record.isPlaceholder()) {
-                    return;
-                }
-                if (times.contains(record.timestampNs()) && !(incidents && record.kind() == Kind.FENCE_RAISED)) {
-                    rows.add(record, reader.resource(record), reader.offset(record));
-                } else {
-                    rows.skip(record);
-                }
-            };
-            readAll(reader, handler, rows);
-            if (follow) {
-                follow(reader, handler, rows);
-            } else if (!reader.isDone()) {
-                printTornTail(reader.cut());
-            }
-        } catch (final JournalTrimmedException trimmed) {
-            terminal().printNotice(trimmed.getMessage());
-            if (trimmed.positionFirst() <= last) {
-                printRows(journal, trimmed.positionFirst(), last, rows);
-            }
-        }
-    }
-
-    /** Prints the intact records before any damage is reported. */
-    private static void readAll(final JournalReader reader, final RecordHandler handler, final RowPrinter rows) {
-        try {
-            int polled;
-            do {
-                polled = reader.poll(handler, POLL_LIMIT);
-            } while (polled > 0);
-        } finally {
-            rows.flush();
-        }
-    }
-
-    private void follow(final JournalReader reader, final RecordHandler handler, final RowPrinter rows) {
-        try (ShutdownSignal shutdown = ShutdownSignal.install()) {
-            while (!shutdown.isRequested() && !reader.isDone()) {
-                if (reader.poll(handler, POLL_LIMIT) > 0) {
-                    rows.flush();
-                } else {
-                    LockSupport.parkNanos(IDLE_NS);
-                }
-            }
-        }
-    }
-
-    private void printTornTail(final Cut truncation) {
-        if (truncation != null) {
-            terminal()
-                    .printNotice((copy ? "this copy has a torn tail: " : "ignoring data after the end of the journal: ")
-                            + "file=" + truncation.file() + " position=" + truncation.position() + " reason: "
-                            + truncation.reason());
-        }
+    private ExitCode printRows(final Path journal, final boolean isDamagedBackup) {
+        final Selection selection = new Selection(Math.max(1, from), last(), times, resource, prefix, incidents);
+        final ScanProgress progress = new ScanProgress(terminal());
+        final RowPrinter rows = new RowPrinter(terminal(), format, wide, payloads, progress);
+        return new FileQuery(journal, selection, rows, progress, copy, follow).run(isDamagedBackup);
     }
 
     private JournalHash hashOf(final Path journal, final long first, final long last) {

@@ -23,13 +23,13 @@ enum Column {
     FENCE_TOKEN("fenceToken", 16, true),
     /** The payload's length in bytes. */
     LENGTH("length", 6, true),
-    /** The number of refusals before this one that were not journaled. */
+    /** The number of refusals before this one that were not journaled, or of the records in a gap. */
     OMITTED("omitted", 7, true),
     /** The token as a string, for readers that round large numbers. */
     TOKEN_TEXT("tokenText", 0, false),
     /** The fence as a string. */
     FENCE_TOKEN_TEXT("fenceTokenText", 0, false),
-    /** Label of the client that raised the fence or was refused; on a write, that of its fence. */
+    /** Label of the client that raised the fence or was refused; on a write, that of its sender. */
     LABEL("label", -24, false),
     /** Login name of the same client. */
     PRINCIPAL("principal", -9, false),
@@ -42,7 +42,11 @@ enum Column {
     BATCH_INDEX("batchIndex", 10, true),
     BATCH_COUNT("batchCount", 10, true),
     /** Which chunk of a snapshot the write is: {@code first}, {@code middle}, {@code last} or {@code only}. */
-    CHUNK("chunk", -6, false);
+    CHUNK("chunk", -6, false),
+    /** A payload that is valid UTF-8; only in JSON. */
+    PAYLOAD("payload", 0, false),
+    /** Any other payload; only in JSON. */
+    PAYLOAD_BASE64("payloadBase64", 0, false);
 
     private final String header;
     private final int width;

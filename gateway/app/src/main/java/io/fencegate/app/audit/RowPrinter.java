@@ -6,8 +6,15 @@ import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.journal.sender.Identity;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.HexFormat;
+import org.agrona.DirectBuffer;
 
 /**
  * Prints records as rows, in batches.
@@ -21,20 +28,28 @@ final class RowPrinter {
     private static final HexFormat HEX = HexFormat.of();
 
     private final StringBuilder rows = new StringBuilder(ROWS_LENGTH);
-    private RecordIdentities identities = new RecordIdentities();
+    private final CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
     private final Terminal terminal;
     private final RowFormat format;
     private final boolean isOnScreen;
+    private final boolean hasPayloads;
+    private final ScanProgress progress;
 
     /** Null unless the table is fitted to a terminal. */
     private final FittedTable fitted;
 
     private long second = Long.MIN_VALUE;
     private String secondText;
-    private EarlierFences earlier;
     private boolean isEmpty = true;
 
-    RowPrinter(final Terminal terminal, final RowFormat format, final boolean isWide) {
+    RowPrinter(
+            final Terminal terminal,
+            final RowFormat format,
+            final boolean isWide,
+            final boolean hasPayloads,
+            final ScanProgress progress) {
+        this.hasPayloads = hasPayloads;
+        this.progress = progress;
         this.terminal = terminal;
         this.format = format;
         isOnScreen = format == RowFormat.TABLE && terminal.screen().outIsTerminal();
@@ -47,8 +62,15 @@ final class RowPrinter {
      *
      * @param resource empty if the record has none
      * @param offset of an accepted write, or -1 if it is unknown
+     * @param sender who sent its request
+     * @param holder who raised the fence that a refusal or a reopen names
      */
-    void add(final RecordView record, final String resource, final long offset) {
+    void add(
+            final RecordView record,
+            final String resource,
+            final long offset,
+            final Identity sender,
+            final Identity holder) {
         final RecordView.Kind kind = record.kind();
         final boolean hasClient = kind == RecordView.Kind.FENCE_RAISED
                 || kind == RecordView.Kind.RESOURCE_REOPENED
@@ -72,11 +94,9 @@ final class RowPrinter {
         cell(Column.OMITTED, number(record.omitted()));
         cell(Column.TOKEN_TEXT, token);
         cell(Column.FENCE_TOKEN_TEXT, fenceToken);
-        final Identity identity = senderOf(record);
-        cell(Column.LABEL, identity.label());
-        cell(Column.PRINCIPAL, identity.principal());
+        cell(Column.LABEL, sender.label());
+        cell(Column.PRINCIPAL, sender.principal());
         cell(Column.PAYLOAD_CRC, record.refusedLength() < 0 ? "" : HEX.toHexDigits(record.refusedCrc()));
-        final Identity holder = holderOfFence(record);
         cell(Column.FENCE_LABEL, holder.label());
         cell(Column.FENCE_PRINCIPAL, holder.principal());
         final boolean isInBatch = record.batchCount() > 1;
@@ -84,6 +104,42 @@ final class RowPrinter {
         cell(Column.BATCH_INDEX, isInBatch ? Integer.toString(record.batchIndex()) : "");
         cell(Column.BATCH_COUNT, isInBatch ? Integer.toString(record.batchCount()) : "");
         cell(Column.CHUNK, chunk(record.flags()));
+        if (hasPayloads
+                && kind == RecordView.Kind.WRITE_ACCEPTED
+                && record.bytes().capacity() > 0) {
+            addPayload(record.bytes());
+        }
+        endRow();
+    }
+
+    private void addPayload(final DirectBuffer payload) {
+        final byte[] bytes = new byte[payload.capacity()];
+        payload.getBytes(0, bytes);
+        try {
+            cell(Column.PAYLOAD, utf8.decode(ByteBuffer.wrap(bytes)).toString());
+        } catch (final CharacterCodingException binary) {
+            cell(Column.PAYLOAD_BASE64, Base64.getEncoder().encodeToString(bytes));
+        }
+    }
+
+    /** Adds the row of a gap, so that a reader of the rows alone cannot take them for complete. */
+    void add(final Gap gap) {
+        for (final Column column : Column.values()) {
+            cell(
+                    column,
+                    switch (column) {
+                        case POSITION -> Long.toString(gap.position());
+                        case TIME -> gap.timeNs() == Gap.NO_TIME ? "" : time(gap.timeNs());
+                        case KIND -> "gap";
+                        case VERDICT -> gap.reason().name();
+                        case OMITTED -> number(gap.count());
+                        default -> "";
+                    });
+        }
+        endRow();
+    }
+
+    private void endRow() {
         isEmpty = false;
         if (fitted == null) {
             format.end(rows);
@@ -93,36 +149,15 @@ final class RowPrinter {
         }
     }
 
-    /** Notes a record that is not printed. */
-    void skip(final RecordView record) {
-        identities.next(record);
-    }
-
-    /** Sets where the opens before the next record are looked up. Those seen so far may be outdated by then. */
-    void earlier(final EarlierFences fences) {
-        identities = new RecordIdentities();
-        earlier = fences;
+    /** Prints a line on standard error, after the rows so far. */
+    void printNotice(final String message) {
+        progress.erase();
+        flush();
+        terminal.printNotice(message);
     }
 
     boolean isEmpty() {
         return isEmpty;
-    }
-
-    private Identity senderOf(final RecordView record) {
-        final boolean isWrite =
-                record.kind() == RecordView.Kind.WRITE_ACCEPTED || record.kind() == RecordView.Kind.RESOURCE_TRIMMED;
-        return isWrite && earlier != null && !identities.hasSender(record.handle())
-                ? earlier.senderOf(record.handle(), record.token())
-                : identities.next(record);
-    }
-
-    private Identity holderOfFence(final RecordView record) {
-        if (record.fenceToken() == 0 || record.handle() == RecordView.NO_HANDLE) {
-            return Identity.NONE;
-        }
-        return identities.hasFence(record.handle()) || earlier == null
-                ? identities.ofFence(record.handle(), record.fenceToken())
-                : earlier.of(record.handle(), record.fenceToken());
     }
 
     private static String length(final RecordView record) {
@@ -162,6 +197,9 @@ final class RowPrinter {
 
     /** Prints the buffered rows. */
     void flush() {
+        if (terminal.screen().outIsTerminal()) {
+            progress.erase();
+        }
         if (fitted != null) {
             fitted.drainTo(rows);
         }

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import picocli.CommandLine.Option;
 
 /** The options {@code --since} and {@code --until}. */
@@ -63,9 +64,25 @@ public final class TimeOptions {
         return (sinceText == null ? "" : " since=" + since) + (untilText == null ? "" : " until=" + until);
     }
 
-    /** Returns the positions to read from a journal directory, or empty if no record can be in the range. */
-    public Optional<Positions> positions(final Path journal) {
-        return isGiven() ? TimeSearch.find(journal, since, until) : Optional.of(new Positions(1, Long.MAX_VALUE));
+    /**
+     * Returns the positions to read from a journal directory, or empty if no record can be in the range.
+     *
+     * @param onPosition receives the search's progress
+     */
+    public Optional<Positions> positions(final Path journal, final LongConsumer onPosition) {
+        return isGiven()
+                ? TimeSearch.find(journal, sinceNs, untilNs, onPosition)
+                : Optional.of(new Positions(1, Long.MAX_VALUE));
+    }
+
+    /** Returns whether the range overlaps another, in nanoseconds since the epoch. */
+    boolean overlaps(final long firstNs, final long lastNs) {
+        return firstNs <= untilNs && lastNs >= sinceNs;
+    }
+
+    /** Returns the later of the given limits, or {@link Long#MIN_VALUE} without any. */
+    long latestNamedNs() {
+        return hasEnd() ? untilNs : sinceNs;
     }
 
     /** Returns whether a time, in nanoseconds since the epoch, is in the range. */

@@ -4,9 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.directory.GatewayDirectory;
-import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalTrimmedException;
-import io.fencegate.journal.Replay;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
 import java.io.UncheckedIOException;
@@ -15,8 +13,6 @@ import java.util.List;
 
 /** Picks the journal for a command that reads one, where a data directory may hold those of several members. */
 public final class JournalChoice {
-    private static final int POLL_LIMIT = 1024;
-
     private JournalChoice() {}
 
     /** Returns the journal with the highest position, and prints its path if there are several. */
@@ -48,16 +44,8 @@ public final class JournalChoice {
     }
 
     private static long positionOf(final Path journal, final Terminal terminal) {
-        try (JournalReader head = JournalReader.open(journal);
-                JournalReader tail = Replay.of(journal)
-                        .positions(Math.max(1, head.syncedPosition()), Long.MAX_VALUE)
-                        .nameless()
-                        .open()) {
-            int polled;
-            do {
-                polled = tail.poll(record -> {}, POLL_LIMIT);
-            } while (polled > 0);
-            return tail.position();
+        try {
+            return LastRecord.of(journal, false).position();
         } catch (final JournalCorruptException
                 | JournalForeignException
                 | JournalTrimmedException

@@ -1,17 +1,13 @@
 package io.fencegate.app.timeline;
 
-import io.fencegate.app.audit.EarlierFences;
-import io.fencegate.app.audit.Identity;
 import io.fencegate.app.audit.TimeOptions;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.fencegate.journal.sender.Identity;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.function.Supplier;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -27,10 +23,6 @@ final class TimelineBuilder implements RecordHandler {
     private final Timeline timeline;
     private JournalReader reader;
     private final TimeOptions times;
-    private final List<History.Part> parts;
-
-    /** The history before the first record that is drawn, the newest part first. */
-    private final Deque<EarlierFences> earlier = new ArrayDeque<>();
 
     /** The current tenures of consecutive handles; a token of 0 means none. */
     private static final class Page {
@@ -43,10 +35,9 @@ final class TimelineBuilder implements RecordHandler {
         private final short[] senders = new short[PAGE_LENGTH];
     }
 
-    TimelineBuilder(final Timeline timeline, final TimeOptions times, final List<History.Part> parts) {
+    TimelineBuilder(final Timeline timeline, final TimeOptions times) {
         this.timeline = timeline;
         this.times = times;
-        this.parts = parts;
     }
 
     /** Sets where the next records come from. They must continue the same history. */
@@ -69,9 +60,7 @@ final class TimelineBuilder implements RecordHandler {
         if (!isDrawn) {
             return;
         }
-        if (timeline.records++ == 0) {
-            startAt(record.position());
-        }
+        timeline.records++;
         timeline.firstNs = Math.min(timeline.firstNs, record.timestampNs());
         timeline.lastNs = Math.max(timeline.lastNs, record.timestampNs());
         switch (record.kind()) {
@@ -94,32 +83,9 @@ final class TimelineBuilder implements RecordHandler {
         }
     }
 
-    private void startAt(final long position) {
-        for (final History.Part part : parts) {
-            if (part.first() < position) {
-                earlier.addFirst(new EarlierFences(part.journal(), Math.min(position - 1, part.last()) + 1, false));
-            }
-        }
-    }
-
     /** Returns who raised a fence before the first record that is drawn. */
-    private Identity earlierHolder(final int handle, final long token) {
-        for (final EarlierFences fences : earlier) {
-            if (fences.hasFence(handle)) {
-                return fences.of(handle, token);
-            }
-        }
-        return Identity.NONE;
-    }
-
-    /** Returns who opened a resource last before the first record that is drawn. */
-    private Identity earlierSender(final int handle, final long token) {
-        for (final EarlierFences fences : earlier) {
-            if (fences.hasSender(handle)) {
-                return fences.senderOf(handle, token);
-            }
-        }
-        return Identity.NONE;
+    private Identity earlierHolder(final RecordView record, final long token) {
+        return Identity.orNone(reader.holder(record, token));
     }
 
     private void setSender(final RecordView record, final String lane) {
@@ -139,7 +105,7 @@ final class TimelineBuilder implements RecordHandler {
             startEarlierTenure(page, write, write.token());
         }
         if (page.senders[slot] == 0) {
-            setSender(write, nameOrUnknown(earlierSender(write.handle(), write.token())));
+            setSender(write, nameOrUnknown(Identity.orNone(reader.sender(write))));
         }
         timeline.writes.add(
                 page.senders[slot] - 1,
@@ -169,8 +135,7 @@ final class TimelineBuilder implements RecordHandler {
         if (refusal.handle() != RecordView.NO_HANDLE
                 && refusal.fenceToken() != 0
                 && pageOf(refusal).tokens[slotOf(refusal)] == 0
-                && !nameOf(earlierHolder(refusal.handle(), refusal.fenceToken()))
-                        .isEmpty()) {
+                && !nameOf(earlierHolder(refusal, refusal.fenceToken())).isEmpty()) {
             startEarlierTenure(pageOf(refusal), refusal, refusal.fenceToken());
         }
         timeline.refusals.add(
@@ -184,7 +149,7 @@ final class TimelineBuilder implements RecordHandler {
 
     /** Shows a tenure that began before the range from the range's start. */
     private void startEarlierTenure(final Page page, final RecordView record, final long token) {
-        startTenure(page, record, token, nameOrUnknown(earlierHolder(record.handle(), token)), timeline.firstNs);
+        startTenure(page, record, token, nameOrUnknown(earlierHolder(record, token)), timeline.firstNs);
     }
 
     private void startTenure(
@@ -219,7 +184,7 @@ final class TimelineBuilder implements RecordHandler {
     }
 
     private static String laneName(final RecordView record) {
-        final String name = nameOf(new Identity(record.label(), record.principal()));
+        final String name = nameOf(Identity.of(record));
         return name.isEmpty() ? "client " + Formats.clientId(record.clientId()) : name;
     }
 

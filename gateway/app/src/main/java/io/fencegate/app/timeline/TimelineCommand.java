@@ -107,9 +107,9 @@ public final class TimelineCommand extends JournalDirectoryCommand {
             if (timeline.positionFirst > 1) {
                 terminal().printNotice("retention removed earlier records: positionFirst=" + timeline.positionFirst);
             }
-            final TimelineBuilder builder = new TimelineBuilder(timeline, times, parts);
+            final TimelineBuilder builder = new TimelineBuilder(timeline, times);
             for (final History.Part part : parts) {
-                times.positions(part.journal())
+                times.positions(part.journal(), position -> {})
                         .filter(found -> found.first() <= part.last())
                         .map(found -> new Positions(found.first(), Math.min(found.last(), part.last())))
                         .ifPresent(positions -> read(part.journal(), positions, builder));
@@ -121,7 +121,9 @@ public final class TimelineCommand extends JournalDirectoryCommand {
     }
 
     private void read(final Path journal, final Positions positions, final TimelineBuilder builder) {
-        final Replay replay = Replay.of(journal).positions(positions.first(), positions.last());
+        final Replay replay = Replay.of(journal)
+                .positions(positions.first(), positions.last())
+                .senders();
         try (JournalReader reader = (resource == null ? replay : replay.resource(resource)).open()) {
             builder.readFrom(reader);
             int polled;

@@ -47,14 +47,22 @@ abstract class ReleasedSamples {
         stage.close();
     }
 
-    /** Compares each column that the release printed; later ones may have been added. */
+    /**
+     * Compares each column that the release printed; later ones may have been added. Those releases printed no gaps, and
+     * none of the records that retention had kept.
+     */
     void assertRecords(final String recorded, final Path journal, final String... options) throws IOException {
         final List<String> expected = Files.readAllLines(directory.resolve(recorded));
         final int columns = expected.get(0).split(",").length;
         final Stream<String> audit = Stream.of("audit", "--format=csv", journal.toString());
-        final List<String> found = Programs.fencegate(
-                        "", Stream.concat(audit, Stream.of(options)).toArray(String[]::new))
+        final Programs.Result result =
+                Programs.attempt("", Stream.concat(audit, Stream.of(options)).toArray(String[]::new));
+        final long positionFirst = Long.parseLong(expected.get(1).split(",")[0]);
+        assertEquals(positionFirst > 1 ? 1 : 0, result.exitCode(), result.err());
+        final List<String> found = result.out()
                 .lines()
+                .filter(line -> !line.contains(",gap,"))
+                .filter(line -> line.startsWith("position,") || Long.parseLong(line.split(",")[0]) >= positionFirst)
                 .map(line -> String.join(",", List.of(line.split(",", -1)).subList(0, columns)))
                 .toList();
 

@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Opens the indexes of sealed segments, and builds those that are missing, in short steps. Segments that a read waits
- * for come first. An index that cannot be written stays in memory.
+ * for come first. An index that cannot be written stays in memory. A read-only builder writes none, and builds only
+ * those that a read waits for.
  */
 final class IndexBuilder implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(IndexBuilder.class);
@@ -22,7 +23,8 @@ final class IndexBuilder implements AutoCloseable {
     private static final int DISCARDS_MAX = 2;
 
     private final ArrayDeque<IndexedSegment> unchecked = new ArrayDeque<>();
-    private final OpenIndex growing = new OpenIndex();
+    private final OpenIndex growing;
+    private final boolean isReadOnly;
     private final RecordView record = new RecordView();
     private final IndexFiles files;
     private final SegmentScan scan;
@@ -33,7 +35,9 @@ final class IndexBuilder implements AutoCloseable {
     private boolean isPaused;
     private boolean hasWarned;
 
-    IndexBuilder(final IndexFiles files, final RecordWindow window) {
+    IndexBuilder(final IndexFiles files, final RecordWindow window, final boolean isReadOnly) {
+        this.isReadOnly = isReadOnly;
+        growing = new OpenIndex(isReadOnly);
         this.files = files;
         scan = new SegmentScan(window);
     }
@@ -46,7 +50,7 @@ final class IndexBuilder implements AutoCloseable {
             growing.close();
         }
         unchecked.clear();
-        segments.stream().filter(segment -> !segment.isOpen()).forEach(unchecked::push);
+        segments.stream().filter(segment -> !segment.isOpen() && !isReadOnly).forEach(unchecked::push);
     }
 
     /** Tries again to write the files that could not be written. */
@@ -138,7 +142,7 @@ final class IndexBuilder implements AutoCloseable {
     }
 
     private void store(final IndexedSegment segment) {
-        if (segment.damage() != null || segment.discards() >= DISCARDS_MAX) {
+        if (isReadOnly || segment.damage() != null || segment.discards() >= DISCARDS_MAX) {
             return;
         }
         try {

@@ -32,13 +32,13 @@ public final class LongArray implements AutoCloseable {
         }
     }
 
-    void add(final long value) {
+    public void add(final long value) {
         reserve(size + 1);
         set(size++, value);
     }
 
     /** Empties the array, and keeps its memory. */
-    void clear() {
+    public void clear() {
         size = 0;
     }
 

@@ -23,11 +23,27 @@ final class OpenIndex implements SegmentIndex, AutoCloseable {
     /** In journal order. */
     private final LongArray bindings = new LongArray();
 
+    private final boolean hasOnlyOpens;
     private int entryCount;
+    private long timeFirstNs = Long.MAX_VALUE;
+    private long timeLastNs = Long.MIN_VALUE;
+
+    /** {@code hasOnlyOpens} saves memory where nobody looks up writes or names, and the index is not stored. */
+    OpenIndex(final boolean hasOnlyOpens) {
+        this.hasOnlyOpens = hasOnlyOpens;
+    }
 
     /** Adds the segment's next record. */
     void add(final RecordView record) {
         final int fileOffset = (int) SegmentLocator.offset(record.locator());
+        timeFirstNs = Math.min(timeFirstNs, record.timestampNs());
+        timeLastNs = Math.max(timeLastNs, record.timestampNs());
+        if (record.kind() == RecordView.Kind.FENCE_RAISED || record.kind() == RecordView.Kind.RESOURCE_REOPENED) {
+            bindings.add(pair(BindingKeys.ofOpens(record.handle()), fileOffset));
+        }
+        if (hasOnlyOpens) {
+            return;
+        }
         if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
             addEntry(record.handle(), fileOffset, record.bytes().capacity());
         } else if (record.kind() == RecordView.Kind.FENCE_RAISED) {
@@ -72,6 +88,15 @@ final class OpenIndex implements SegmentIndex, AutoCloseable {
 
     @Override
     public int bindingAfter(final int key, final int fileOffset) {
+        return findBinding(key, firstBindingAfter(fileOffset), 1);
+    }
+
+    @Override
+    public int bindingUpTo(final int key, final int fileOffset) {
+        return findBinding(key, firstBindingAfter(fileOffset) - 1, -1);
+    }
+
+    private int firstBindingAfter(final int fileOffset) {
         int first = 0;
         int end = bindings.size();
         while (first < end) {
@@ -82,7 +107,11 @@ final class OpenIndex implements SegmentIndex, AutoCloseable {
                 end = middle;
             }
         }
-        for (int i = first; i < bindings.size(); i++) {
+        return first;
+    }
+
+    private int findBinding(final int key, final int from, final int step) {
+        for (int i = from; i >= 0 && i < bindings.size(); i += step) {
             if (high(bindings.get(i)) == key) {
                 return low(bindings.get(i));
             }
@@ -94,6 +123,8 @@ final class OpenIndex implements SegmentIndex, AutoCloseable {
     LongArray seal(final IndexedSegment segment) {
         final long[] sortedHandles = sorted(handles);
         final LongArray words = SealedIndex.header(segment, sortedHandles.length, bindings.size(), entryCount);
+        words.add(timeFirstNs);
+        words.add(timeLastNs);
         int start = 0;
         for (final long handle : sortedHandles) {
             words.add(pair((int) handle, start));
@@ -127,12 +158,14 @@ final class OpenIndex implements SegmentIndex, AutoCloseable {
         entries.clear();
         bindings.clear();
         entryCount = 0;
+        timeFirstNs = Long.MAX_VALUE;
+        timeLastNs = Long.MIN_VALUE;
     }
 
     /** Empties the index, and frees its memory. It can be used again. */
     @Override
     public void close() {
+        clear();
         CloseHelper.closeAll(runs, entries, handles, bindings);
-        entryCount = 0;
     }
 }

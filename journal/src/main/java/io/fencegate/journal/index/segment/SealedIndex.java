@@ -11,20 +11,22 @@ import java.io.IOException;
  *
  * <pre>
  *   0 magic   1 journalId   2 generation   3 segment | salt   4 first position   5 last position
- *   6 number of runs   7 number of bindings   8 number of entries
+ *   6 number of runs   7 number of bindings   8 number of entries   9 earliest time   10 latest time
  *   runs       handle | index of its first entry      sorted by handle
  *   bindings   key | file offset                      sorted, as signed numbers
  *   entries    file offset | payload bytes so far     run by run
  * </pre>
  */
 final class SealedIndex implements SegmentIndex, AutoCloseable {
-    /** "FENCEIX1" in little-endian order; the digit is the format's version. */
-    private static final long MAGIC = 0x3158_4945_434E_4546L;
+    /** "FENCEIX2" in little-endian order; the digit is the format's version. */
+    private static final long MAGIC = 0x3258_4945_434E_4546L;
 
     private static final int RUN_COUNT = 6;
     private static final int BINDING_COUNT = 7;
     private static final int ENTRY_COUNT = 8;
-    private static final int RUNS = 9;
+    private static final int TIME_FIRST = 9;
+    private static final int TIME_LAST = 10;
+    private static final int RUNS = 11;
 
     private final IndexedSegment segment;
     private final IndexFiles files;
@@ -44,7 +46,7 @@ final class SealedIndex implements SegmentIndex, AutoCloseable {
         cacheId = files.newCacheId();
     }
 
-    /** Returns the start of an index. */
+    /** Returns the start of an index, up to its times. */
     static LongArray header(final IndexedSegment segment, final int runs, final int bindings, final int entries) {
         final LongArray words = new LongArray();
         for (final long word : identityOf(segment)) {
@@ -122,6 +124,17 @@ final class SealedIndex implements SegmentIndex, AutoCloseable {
     public int bindingAfter(final int key, final int fileOffset) {
         final int at = firstAtLeast(pair(key, fileOffset + 1), bindingsStart, entriesStart);
         return at < entriesStart && high(word(at)) == key ? low(word(at)) : IndexedSegment.END;
+    }
+
+    @Override
+    public int bindingUpTo(final int key, final int fileOffset) {
+        final int at = firstAtLeast(pair(key, fileOffset) + 1, bindingsStart, entriesStart) - 1;
+        return at >= bindingsStart && high(word(at)) == key ? low(word(at)) : IndexedSegment.END;
+    }
+
+    /** Returns whether the range of the records' times overlaps another, in nanoseconds since the epoch. */
+    boolean overlaps(final long sinceNs, final long untilNs) {
+        return word(TIME_FIRST) <= untilNs && word(TIME_LAST) >= sinceNs;
     }
 
     private int firstAtLeast(final long value, final int from, final int to) {

@@ -10,6 +10,7 @@ import io.fencegate.journal.recovery.RecordView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /**
@@ -20,7 +21,7 @@ public final class SegmentCatalog implements AutoCloseable {
     private final List<IndexedSegment> segments = new ArrayList<>();
     private final OpenFiles openFiles = new OpenFiles();
     private final RecordWindow window = new RecordWindow(openFiles);
-    private final OpenIndex openIndex = new OpenIndex();
+    private final OpenIndex openIndex = new OpenIndex(false);
     private final SegmentScan tail = new SegmentScan(window);
     private final RecordView scratch = new RecordView();
     private final JournalDirectory directory;
@@ -28,6 +29,10 @@ public final class SegmentCatalog implements AutoCloseable {
     private final long generation;
     private final IndexFiles files;
     private final IndexBuilder builder;
+    private final boolean isReadOnly;
+
+    /** Separate from the other window, so that looking up a record's open does not overwrite that record. */
+    private final RecordWindow opensWindow = new RecordWindow(openFiles);
 
     /**
      * Creates an empty catalog.
@@ -37,11 +42,29 @@ public final class SegmentCatalog implements AutoCloseable {
      */
     public SegmentCatalog(
             final JournalDirectory directory, final long journalId, final long generation, final long freeFloorBytes) {
+        this(directory, journalId, generation, freeFloorBytes, false);
+    }
+
+    private SegmentCatalog(
+            final JournalDirectory directory,
+            final long journalId,
+            final long generation,
+            final long freeFloorBytes,
+            final boolean isReadOnly) {
+        this.isReadOnly = isReadOnly;
         this.directory = directory;
         this.journalId = journalId;
         this.generation = generation;
         files = new IndexFiles(directory.root(), openFiles, freeFloorBytes);
-        builder = new IndexBuilder(files, window);
+        builder = new IndexBuilder(files, window, isReadOnly);
+    }
+
+    /**
+     * Creates an empty catalog that changes no file, for a process other than the gateway. It ends at the checkpoint
+     * that it is loaded for, and finds only opens and times.
+     */
+    public static SegmentCatalog readOnly(final JournalDirectory directory, final long journalId) {
+        return new SegmentCatalog(directory, journalId, 0, 0, true);
     }
 
     /** Lists the segments from the start of history to a checkpoint, after which {@link #peek} continues. */
@@ -125,6 +148,9 @@ public final class SegmentCatalog implements AutoCloseable {
         removed.clear();
         openFiles.close();
         builder.restart(segments);
+        if (isReadOnly) {
+            return;
+        }
         files.deleteAllBut(segments);
 
         // History starts after a segment's first batch, so this reads few records.
@@ -199,6 +225,20 @@ public final class SegmentCatalog implements AutoCloseable {
         return builder.doWork();
     }
 
+    /** Returns the result of a lookup, and builds the indexes that it needs on the calling thread. */
+    public <T> T await(final Supplier<T> lookup) {
+        while (true) {
+            try {
+                return lookup.get();
+            } catch (final IndexPendingException pending) {
+                int work;
+                do {
+                    work = buildMissing();
+                } while (work > 0);
+            }
+        }
+    }
+
     /** Tries again to write the index files that could not be written. */
     public void retryWrites() {
         builder.resume();
@@ -212,6 +252,23 @@ public final class SegmentCatalog implements AutoCloseable {
     /** Returns the segment that covers a position; the first one for a position before it. */
     public IndexedSegment at(final long position) {
         return segments.get(indexAt(position));
+    }
+
+    /** Returns the segment before another, or null if that is the first. */
+    public IndexedSegment before(final IndexedSegment segment) {
+        return segment == segments.getFirst() ? null : at(segment.positionFirst() - 1);
+    }
+
+    /**
+     * Returns whether a sealed segment may have a record in a range of times, in nanoseconds since the epoch. A damaged
+     * one may have any. Frees the index of a read-only catalog, which may have been built for this.
+     */
+    public boolean mayOverlap(final IndexedSegment segment, final long sinceNs, final long untilNs) {
+        final boolean overlaps = builder.indexOf(segment).overlaps(sinceNs, untilNs) || segment.damage() != null;
+        if (isReadOnly) {
+            segment.discardIndex();
+        }
+        return overlaps;
     }
 
     private int indexAt(final long position) {
@@ -259,14 +316,35 @@ public final class SegmentCatalog implements AutoCloseable {
      */
     public int readBinding(final IndexedSegment segment, final int key, final int after, final RecordView record) {
         final int fileOffset = indexOf(segment).bindingAfter(key, after);
-        if (fileOffset != IndexedSegment.END && !window.tryBuffered(segment, fileOffset, record)) {
-            final String defect = window.read(segment, fileOffset, 0, record);
+        readAt(window, segment, fileOffset, record);
+        return fileOffset;
+    }
+
+    /**
+     * Reads a handle's last fence or reopen up to a file offset, which is that of an indexed record or
+     * {@link IndexedSegment#END}. Returns false if the segment has none.
+     *
+     * @throws JournalCorruptException if damage may hide one
+     */
+    public boolean readOpenUpTo(
+            final IndexedSegment segment, final int handle, final int upTo, final RecordView record) {
+        final int fileOffset = indexOf(segment).bindingUpTo(BindingKeys.ofOpens(handle), upTo);
+        if (upTo == IndexedSegment.END && segment.damage() != null) {
+            throw segment.damage();
+        }
+        readAt(opensWindow, segment, fileOffset, record);
+        return fileOffset != IndexedSegment.END;
+    }
+
+    private static void readAt(
+            final RecordWindow from, final IndexedSegment segment, final int fileOffset, final RecordView record) {
+        if (fileOffset != IndexedSegment.END && !from.tryBuffered(segment, fileOffset, record)) {
+            final String defect = from.read(segment, fileOffset, 0, record);
             if (defect != null) {
                 throw new JournalCorruptException(
                         segment.file().toString(), segment.positionFirst(), defect + ": fileOffset=" + fileOffset);
             }
         }
-        return fileOffset;
     }
 
     SegmentIndex indexOf(final IndexedSegment segment) {
@@ -289,6 +367,6 @@ public final class SegmentCatalog implements AutoCloseable {
     @Override
     public void close() {
         clear();
-        CloseHelper.closeAll(builder, openIndex, files, window);
+        CloseHelper.closeAll(builder, openIndex, files, window, opensWindow);
     }
 }

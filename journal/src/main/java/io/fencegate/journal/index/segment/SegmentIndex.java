@@ -5,9 +5,9 @@ package io.fencegate.journal.index.segment;
  *
  * <p>An <i>entry</i> is an accepted write: its file offset, and the payload bytes of its handle up to and including it.
  * A <i>run</i> is the entries of one handle, in journal order. A <i>binding</i> is a record that may give a handle a
- * name or take it away: its key, and its file offset.
+ * name or a sender, or take it away: its key, and its file offset.
  */
-interface SegmentIndex {
+public interface SegmentIndex {
     /** Returns the index of a handle's first entry and the number of its entries, or 0 if it has none. */
     long run(int handle);
 
@@ -16,6 +16,9 @@ interface SegmentIndex {
 
     /** Returns the file offset of the first binding with a key after a file offset, or {@link IndexedSegment#END}. */
     int bindingAfter(int key, int fileOffset);
+
+    /** Returns the file offset of the last binding with a key up to a file offset, or {@link IndexedSegment#END}. */
+    int bindingUpTo(int key, int fileOffset);
 
     static long pair(final int high, final int low) {
         return (long) high << Integer.SIZE | Integer.toUnsignedLong(low);
