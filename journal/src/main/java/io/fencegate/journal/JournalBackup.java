@@ -9,6 +9,9 @@ import io.fencegate.journal.backup.FileCopy;
 import io.fencegate.journal.backup.LiveCopy;
 import io.fencegate.journal.backup.Manifest;
 import io.fencegate.journal.backup.UnusableDirectoryException;
+import io.fencegate.journal.chain.ChainCheckpoint;
+import io.fencegate.journal.chain.ChainFiles;
+import io.fencegate.journal.chain.JournalChain;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.kept.KeptDirectory;
 import io.fencegate.journal.recovery.JournalCorruptException;
@@ -40,8 +43,9 @@ public final class JournalBackup {
     private static final int ATTEMPTS_MAX = 5;
     private static final int RULES_LOOKBACK_MAX = 32;
     private static final int MIB_SHIFT = 20;
-    private static final Pattern CONTENT = Pattern.compile(
-            "(checkpoint|trimmed)-\\d+|fence-\\d+\\.log|gen-\\d+/seg-\\d+/.*\\.cq4|" + KeptDirectory.PATHS);
+    private static final Pattern CONTENT =
+            Pattern.compile("(checkpoint|trimmed)-\\d+|fence-\\d+\\.log|gen-\\d+/seg-\\d+/.*\\.cq4|"
+                    + KeptDirectory.PATHS + "|" + ChainFiles.NAMES);
 
     private final Path source;
     private final Backups backups;
@@ -58,8 +62,9 @@ public final class JournalBackup {
      * @param directory the backup's directory
      * @param position of its last record
      * @param bytesCopied the bytes copied, without the files shared with the previous backup
+     * @param chain the hash chain's checkpoint at the last record, unless the chain starts after it
      */
-    public record Result(Path directory, long position, long bytesCopied) {}
+    public record Result(Path directory, long position, long bytesCopied, Optional<ChainCheckpoint> chain) {}
 
     private JournalBackup(
             final Path source,
@@ -314,21 +319,20 @@ public final class JournalBackup {
         if (partition.isPresent()) {
             files.add(partition.get());
         }
-        final Manifest manifest = new Manifest(
-                journalId,
-                end.position(),
-                files.files(),
-                sequencerRules.apply(previousRules()),
-                System.currentTimeMillis(),
-                clusterLines.apply(end.position()));
-        requireNotOlder(manifest.position());
-        progress.accept("verifying the backup: position=" + manifest.position());
-        verify(journal, manifest.position(), source);
+        final List<String> rules = sequencerRules.apply(previousRules());
+        final long timeMs = System.currentTimeMillis();
+        final List<String> cluster = clusterLines.apply(end.position());
+        requireNotOlder(end.position());
+        progress.accept("verifying the backup: position=" + end.position());
+        verify(journal, end.position(), source);
+        final Optional<ChainCheckpoint> chain = new JournalChain(journal, journalId).extend(end.position(), _ -> true);
+        files.update(new ChainFiles(journal).nodes());
+        final Manifest manifest = new Manifest(journalId, end.position(), files.files(), rules, timeMs, cluster, chain);
         manifest.write(staging);
         FileCopy.syncDirectories(staging);
         final Path completed = Files.move(staging, backups.next(), StandardCopyOption.ATOMIC_MOVE);
         SyncedFile.sync(backups.root());
-        return new Result(completed, manifest.position(), copier.bytesRead());
+        return new Result(completed, manifest.position(), copier.bytesRead(), chain);
     }
 
     /** Verifies a copy. Damage is reported with the file's path in {@code original}. */

@@ -2,6 +2,7 @@ package io.fencegate.journal;
 
 import io.fencegate.codecs.internal.FileTree;
 import io.fencegate.codecs.internal.SyncedFile;
+import io.fencegate.journal.chain.ChainFiles;
 import io.fencegate.journal.disk.FileSpace;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.StoredCeiling;
@@ -39,7 +40,7 @@ public final class JournalImport {
     private static final String ID_FILE = "import.id";
     private static final Pattern CONTENT = Pattern.compile(
             "writer\\.origin|declared\\.floor|fence\\.ceiling|(checkpoint|trimmed|gen)-\\d+|fence-\\d+\\.log|"
-                    + KeptDirectory.NAME);
+                    + KeptDirectory.NAME + "|" + ChainFiles.NAMES);
 
     private final Path source;
     private final Path target;

@@ -1,5 +1,6 @@
 package io.fencegate.journal;
 
+import io.fencegate.journal.chain.ChainPruning;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.TrimmedHistory;
@@ -58,6 +59,7 @@ public final class JournalRetention {
     private final Renumbering renumbering = new Renumbering();
     private final JournalDirectory directory;
     private final OldSegments measured;
+    private final ChainPruning chainPruning;
     private final Mode mode;
 
     /** With fewer free bytes than this, the disk counts as full. */
@@ -96,6 +98,7 @@ public final class JournalRetention {
         this.mode = mode;
         this.onStep = onStep;
         measured = new OldSegments(directory);
+        chainPruning = new ChainPruning(directory);
     }
 
     /**
@@ -338,6 +341,7 @@ public final class JournalRetention {
                 try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
                         Removal removal = new Removal(fenceLog, segments, renumbering, freeLengthMin, onStep)) {
                     removal.run(historyStartAt(position, fenceLog.journalId(), fenceLog.checkpoint()));
+                    chainPruning.run(fenceLog.journalId());
                     final KeptList list = KeptList.read(kept);
                     final boolean hadSpace = kept.freeLength() > list.length() + 2 * KeptChange.FREE_LENGTH_MIN;
                     compacted = hadSpace ? new FileState(fenceLog.checkpoint(), list) : null;

@@ -201,7 +201,14 @@ class BackupTest {
         final Manifest made = Manifest.read(backup);
         final long hourMs = TimeUnit.HOURS.toMillis(1);
         Files.delete(backup.resolve("manifest"));
-        new Manifest(made.journalId(), made.position(), made.files(), List.of(), made.timeMs() - hourMs, List.of())
+        new Manifest(
+                        made.journalId(),
+                        made.position(),
+                        made.files(),
+                        List.of(),
+                        made.timeMs() - hourMs,
+                        List.of(),
+                        made.chain())
                 .write(backup);
 
         assertTrue(floorOf(restoreWithoutSequencer("", "first")) > TokenClock.at(aheadMs + hourMs));
@@ -226,7 +233,14 @@ class BackupTest {
         final Manifest made = Manifest.read(backup);
         final long laterMs = made.timeMs() + TimeUnit.HOURS.toMillis(3);
         Files.delete(backup.resolve("manifest"));
-        new Manifest(made.journalId(), made.position(), made.files(), made.sequencer(), laterMs, made.cluster())
+        new Manifest(
+                        made.journalId(),
+                        made.position(),
+                        made.files(),
+                        made.sequencer(),
+                        laterMs,
+                        made.cluster(),
+                        made.chain())
                 .write(backup);
 
         final InProcess refused = tryRestoreWithoutSequencer("", "first");

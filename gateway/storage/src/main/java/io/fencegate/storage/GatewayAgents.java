@@ -14,6 +14,7 @@ import io.fencegate.storage.admission.ConductorErrors;
 import io.fencegate.storage.admission.LoginContext;
 import io.fencegate.storage.durability.AppendedPosition;
 import io.fencegate.storage.durability.CeilingAgent;
+import io.fencegate.storage.durability.ChainAgent;
 import io.fencegate.storage.durability.CheckpointAgent;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.durability.SealingAgent;
@@ -344,9 +345,11 @@ public final class GatewayAgents implements AutoCloseable {
         final long pauseMinNs = TimeUnit.MILLISECONDS.toNanos(SegmentAgent.IDLE_MS);
         runOnDemand(segments, segments::hasWork, new BackoffIdleStrategy(0, 0, pauseMinNs, SEGMENT_PAUSE_MAX_NS));
         final CheckpointAgent checkpointing = new CheckpointAgent(journal, config.journal(), counters, errors, clock);
-        final SealingAgent sealing = new SealingAgent(journal, checkpointing::positionToSync);
+        final ChainAgent chaining =
+                new ChainAgent(journal, config.journal().directory(), checkpointing, errors, SystemEpochClock.INSTANCE);
+        final SealingAgent sealing = new SealingAgent(journal, chaining::positionToSync);
         runResting(sealing, sealing::hasWork, new SleepingMillisIdleStrategy(SealingAgent.IDLE_MS));
-        final AgentRunner checkpoints = scheduler.run(checkpointing, loggingRefusals(sleepLongerIfUnchanged(journal)));
+        final AgentRunner checkpoints = scheduler.run(chaining, loggingRefusals(sleepLongerIfUnchanged(journal)));
         // A checkpoint of millions of resources takes long. An interrupt closes its files and aborts it.
         backgroundRunners.add(() -> checkpoints.close(CHECKPOINT_CLOSE_TIMEOUT_MS, interrupted -> {}));
         backgroundRunners.add(() -> counters.logRefusal(true));

@@ -65,6 +65,11 @@ public final class BackupFiles implements LiveCopy.Target {
         files.put(name, copier.copy(file, directory.resolve(name)));
     }
 
+    /** Lists a file that was written or changed in the journal's directory. */
+    public void update(final Path file) throws IOException {
+        files.put(file.getFileName().toString(), copier.checksum(file));
+    }
+
     /** {@return the files so far, by path within the journal} */
     public Map<String, Content> files() {
         return files;

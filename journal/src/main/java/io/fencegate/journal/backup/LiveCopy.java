@@ -1,5 +1,6 @@
 package io.fencegate.journal.backup;
 
+import io.fencegate.journal.chain.ChainFiles;
 import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.kept.KeptDirectory;
@@ -128,7 +129,7 @@ public final class LiveCopy {
     }
 
     /**
-     * Copies the checkpoint, the fence log, the start of history, the kept files and the segments.
+     * Copies the checkpoint, the fence log, the start of history, the kept files, the hash chain and the segments.
      *
      * @param endFinder called once in each round
      * @return where the copy ends
@@ -287,6 +288,12 @@ public final class LiveCopy {
 
     private boolean tryOpenState(final KeptList kept) throws IOException {
         try {
+            // Before the list, which retention replaces before it prunes the chain.
+            for (final Path file : new ChainFiles(source.root()).copied()) {
+                if (Files.exists(file)) {
+                    open(file, 0, openState);
+                }
+            }
             if (kept.version() > 0) {
                 open(kept.path(keptDirectory), 0, openState);
             }

@@ -1,6 +1,7 @@
 package io.fencegate.journal.backup;
 
 import io.fencegate.codecs.internal.Buffers;
+import io.fencegate.journal.chain.ChainCheckpoint;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,6 +24,7 @@ import java.util.regex.Pattern;
  * @param timeMs when the backup was made, since the Unix epoch; 0 if its release did not record that
  * @param cluster further lines for the restore of a cluster. Earlier releases skip these, but refuse the sequencer's
  *     rules if one of those is new to them.
+ * @param chain the hash chain's checkpoint at the last record; none if the backup's release had no chain
  */
 public record Manifest(
         long journalId,
@@ -29,7 +32,8 @@ public record Manifest(
         Map<String, Content> files,
         List<String> sequencer,
         long timeMs,
-        List<String> cluster) {
+        List<String> cluster,
+        Optional<ChainCheckpoint> chain) {
     static final String FILE_NAME = "manifest";
 
     /** Enough for 200,000 segments. */
@@ -44,6 +48,7 @@ public record Manifest(
     private static final Pattern TIME = Pattern.compile("(?m)^time (\\d{1,18})$");
     private static final Pattern SEQUENCER = Pattern.compile("(?m)^sequencer ([ -~]+)$");
     private static final Pattern CLUSTER = Pattern.compile("(?m)^cluster ([ -~]+)$");
+    private static final Pattern CHAIN = Pattern.compile("(?m)^chain ([ -~]+)$");
 
     /** A file's length in bytes and its CRC-32C. */
     public record Content(long length, int crc) {}
@@ -84,7 +89,8 @@ public record Manifest(
                 files,
                 SEQUENCER.matcher(body).results().map(line -> line.group(1)).toList(),
                 time.find() ? Long.parseLong(time.group(1)) : 0,
-                CLUSTER.matcher(body).results().map(line -> line.group(1)).toList());
+                CLUSTER.matcher(body).results().map(line -> line.group(1)).toList(),
+                CHAIN.matcher(body).results().findFirst().flatMap(line -> ChainCheckpoint.parse(line.group(1))));
     }
 
     /** Returns whether a directory has a file that starts like a manifest, even if the rest is damaged. */
@@ -109,6 +115,7 @@ public record Manifest(
                 body.append("file " + HEX.toHexDigits(content.crc) + " " + content.length + " " + path + "\n"));
         sequencer.forEach(line -> body.append("sequencer " + line + "\n"));
         cluster.forEach(line -> body.append("cluster " + line + "\n"));
+        chain.ifPresent(checkpoint -> body.append("chain " + checkpoint + "\n"));
         final String text = withChecksum(body.toString());
         if (text.length() > LENGTH_MAX) {
             throw new IOException(tooLong(text.length()) + "; let retention remove segments");

@@ -216,12 +216,16 @@ public final class BackupCommand extends ClientCommand {
                 .put("complete", warning.isEmpty());
         warning.ifPresent(text -> json.put("warning", text));
         json.put("rules", rules);
+        backup.chain().ifPresent(checkpoint -> json.put("chain", checkpoint.toString()));
         rulesWarning.ifPresent(text -> json.put("rulesWarning", text));
         print(
                 json,
                 "BACKED_UP backup=" + backup.directory() + " position=" + backup.position()
-                        + " bytesCopied=" + backup.bytesCopied() + " rules=" + rules
-                        + (warning.isEmpty() ? "" : " complete=false"));
+                        + " bytesCopied=" + backup.bytesCopied()
+                        + backup.chain()
+                                .map(checkpoint -> " chain=" + checkpoint)
+                                .orElse("")
+                        + " rules=" + rules + (warning.isEmpty() ? "" : " complete=false"));
     }
 
     /** Called before the copy gets its name, so that one which ends too early never passes for complete. */

@@ -2,6 +2,7 @@ package io.fencegate.app.stat;
 
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.journal.chain.ChainFiles;
 import io.fencegate.storage.eventloop.EventLoopState;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,6 +72,9 @@ public final class ReportFields {
         if (server.role().equals("sequencer")) {
             Optional.ofNullable(server.lines(true).get("keys")).ifPresent(keys -> fields.put("liveKeys", keys));
         }
+        server.journal()
+                .flatMap(journal -> new ChainFiles(journal).published())
+                .ifPresent(checkpoint -> fields.put("chain", checkpoint.toString()));
         final Matcher name = NAME.matcher(server.name());
         if (name.matches()) {
             fields.put("node", name.group(2) == null ? "0" : name.group(2));

@@ -184,6 +184,7 @@ final class RunningServers {
                 return;
             }
             final ServerStats member = new ServerStats("gateway", "node" + id);
+            member.journal(DataDirectory.journal(GatewayDirectory.member(directory, id)));
             member.put("pid", counters.pid());
             RaftCounters.read(counters, member);
             putGatewayCounters(member, counters);
@@ -203,6 +204,8 @@ final class RunningServers {
                 return;
             }
             final ServerStats gateway = new ServerStats("gateway", "");
+            // A partition's own `journal` is its directory, which exists also while it has only members.
+            gateway.journal(journal.equals(directory) ? DataDirectory.journal(directory) : journal);
             final ServerStats system = new ServerStats("driver", "");
             system.put("pid", counters.pid());
             system.put("aeronDirectory", driver.toString());

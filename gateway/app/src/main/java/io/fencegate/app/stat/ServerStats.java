@@ -2,11 +2,13 @@ package io.fencegate.app.stat;
 
 import io.fencegate.app.output.Json;
 import io.fencegate.core.metrics.TimeMetric;
+import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,6 +46,7 @@ final class ServerStats {
     private final Map<String, Value> values = new LinkedHashMap<>();
     private final Set<String> monotonic = new HashSet<>();
     private final Map<TimeMetric, long[]> histograms = new EnumMap<>(TimeMetric.class);
+    private Path journal;
 
     /**
      * Creates an empty snapshot.
@@ -62,6 +65,15 @@ final class ServerStats {
 
     String name() {
         return name;
+    }
+
+    /** Returns the directory of a gateway's journal. */
+    Optional<Path> journal() {
+        return Optional.ofNullable(journal);
+    }
+
+    void journal(final Path directory) {
+        journal = directory;
     }
 
     void put(final String counter, final long value) {
@@ -185,6 +197,7 @@ final class ServerStats {
         copy.values.putAll(values);
         copy.monotonic.addAll(monotonic);
         copy.histograms.putAll(histograms);
+        copy.journal = journal;
         return copy;
     }
 }

@@ -52,6 +52,7 @@ final class Assessment {
                 .collect(Collectors.groupingBy(Server::cluster, LinkedHashMap::new, Collectors.toList()));
         clusters.forEach(this::assess);
         clusters.forEach(this::assessDisksAndCommits);
+        clusters.forEach((cluster, members) -> impairments.addAll(ChainCheckpoints.conflicts(cluster, members)));
         servers.stream()
                 .filter(server -> server.role().equals(Server.SEQUENCER) && isLeader(server))
                 .flatMap(leader -> leader.sealingKey().stream())

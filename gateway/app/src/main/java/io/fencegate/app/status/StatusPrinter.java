@@ -67,6 +67,7 @@ final class StatusPrinter {
 
     void printTable() {
         printRows(HEADER);
+        ChainCheckpoints.lines(assessment.servers()).forEach(terminal::print);
         terminal.print(assessment.state() + " canLoseHost=" + assessment.canLoseHost());
         assessment.reasons().forEach(reason -> terminal.print("  " + reason));
         assessment.servers().stream()
@@ -101,6 +102,7 @@ final class StatusPrinter {
             List.of("featureLevel", "featureLevelHeld")
                     .forEach(name -> server.number(name).ifPresent(value -> json.put(name, value)));
         }
+        ChainCheckpoints.of(server).ifPresent(checkpoint -> json.put("chain", checkpoint.toString()));
         for (final String name : List.of("version", "commit", "reason")) {
             if (server.fields().containsKey(name)) {
                 json.put(name, server.fields().get(name));

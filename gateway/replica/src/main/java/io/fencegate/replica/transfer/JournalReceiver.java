@@ -67,7 +67,7 @@ final class JournalReceiver implements AutoCloseable {
     /** Brings the directory up to date. Returns the end of the peer's log if that was retired before, and else zeros. */
     LogPoint pass(final Path directory) throws IOException {
         link.timeoutMs(Transfer.READ_TIMEOUT_MS);
-        out.writeBoolean(true);
+        out.writeByte(Transfer.WITH_CHAIN);
         out.flush();
         final LogPoint end = Transfer.readPoint(in);
         link.followPeersSealing();
@@ -78,7 +78,7 @@ final class JournalReceiver implements AutoCloseable {
     /** Makes the directory a synced copy of the peer's journal. Files that it already has are not sent again. */
     void copyTo(final Path directory) throws IOException {
         link.timeoutMs(Transfer.READ_TIMEOUT_MS);
-        out.writeBoolean(true);
+        out.writeByte(Transfer.WITH_CHAIN);
         out.flush();
         receiveFiles(directory);
     }

@@ -2,6 +2,7 @@ package io.fencegate.replica.transfer;
 
 import io.fencegate.journal.backup.LiveCopy;
 import io.fencegate.journal.backup.LiveCopy.SourceFile;
+import io.fencegate.journal.chain.ChainFiles;
 import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.queue.SegmentLocator;
@@ -35,6 +36,7 @@ final class JournalSender implements LiveCopy.Target {
     private IntArrayList sentChunks;
 
     private String sentSegment = "";
+    private boolean isChainWanted;
 
     /** The offset of the terminator in the file being sent, if the gateway may have appended there since. */
     private long zerosFrom;
@@ -50,14 +52,16 @@ final class JournalSender implements LiveCopy.Target {
     /** Sends a pass whenever the receiver asks for one. */
     void sendPasses(final Donor donor) throws IOException {
         sentChunks = new IntArrayList();
-        while (in.read() > 0) {
+        for (int request = in.read(); request > 0; request = in.read()) {
             link.requireCurrent();
             Transfer.write(donor.retiredEnd(), out);
-            send(donor);
+            send(donor, request);
         }
     }
 
-    void send(final Donor donor) throws IOException {
+    /** Sends the files that the receiver has asked for with the byte {@code request}. */
+    void send(final Donor donor, final int request) throws IOException {
+        isChainWanted = request >= Transfer.WITH_CHAIN;
         copy.run(() -> endOf(donor));
         final Path origin = journal.writerOrigin();
         if (Files.exists(origin)) {
@@ -71,7 +75,8 @@ final class JournalSender implements LiveCopy.Target {
 
     @Override
     public void copy(final SourceFile file, final long end) throws IOException {
-        if (!Transfer.FILE_NAME.matcher(file.name()).matches()) {
+        if (!Transfer.FILE_NAME.matcher(file.name()).matches()
+                || !isChainWanted && file.name().matches(ChainFiles.NAMES)) {
             return;
         }
         final long length = file.length(end);

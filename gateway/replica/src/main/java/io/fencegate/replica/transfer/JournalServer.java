@@ -125,8 +125,9 @@ public final class JournalServer implements AutoCloseable {
         link.out().writeLong(journal != null ? journal.position() : unavailability());
         link.out().writeBoolean(journal != null && leader.isServing());
         link.out().flush();
-        if (link.in().read() > 0 && journal != null) {
-            new JournalSender(files.journal(), link).send(journal);
+        final int request = link.in().read();
+        if (request > 0 && journal != null) {
+            new JournalSender(files.journal(), link).send(journal, request);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.fencegate.replica.transfer;
 
+import io.fencegate.journal.chain.ChainFiles;
 import io.fencegate.journal.kept.KeptDirectory;
 import io.fencegate.replica.state.LogPoint;
 import java.io.DataInput;
@@ -17,7 +18,7 @@ import java.util.zip.CRC32C;
  * <pre>
  *   receiver   MAGIC, clusterId
  *   donor      the position of its last record, NO_JOURNAL or UNAVAILABLE; whether it leads
- *   receiver   true, or it closes
+ *   receiver   WITH_CHAIN, or it closes; a release without the hash chain sends 1, and gets none of its files
  *   for each file:
  *     donor      name, length
  *     receiver   the CRC-32C of its file of that name and length, or NO_FILE
@@ -25,7 +26,7 @@ import java.util.zip.CRC32C;
  *   donor      an empty name
  * </pre>
  *
- * <p>A host that is about to join sends {@code PASSES_MAGIC} instead, and gets no greeting. Each {@code true} starts a
+ * <p>A host that is about to join sends {@code PASSES_MAGIC} instead, and gets no greeting. Each such byte starts a
  * pass: the end of the retired log as after {@code END_QUERY}, or zeros, and then the files that are not complete yet. A
  * name after {@code DISCARD} is no longer part of the copy. A negative length of a chunk keeps the bytes of the last pass.
  *
@@ -43,6 +44,7 @@ final class Transfer {
 
     static final int MAGIC = 0x4647_0401;
     static final int PASSES_MAGIC = 0x4647_0402;
+    static final int WITH_CHAIN = 2;
     static final String DISCARD = "-";
     static final int PARTITION_QUERY = 0x4647_0501;
     static final int END_QUERY = 0x4647_0601;
@@ -59,7 +61,7 @@ final class Transfer {
 
     /** The files that are copied, relative to the journal. No such name leads out of it. */
     static final Pattern FILE_NAME = Pattern.compile("writer\\.origin|(checkpoint|trimmed)-\\d+|fence-\\d+\\.log"
-            + "|gen-\\d+/seg-\\d+/(metadata\\.cq4t|20000101F\\.cq4)|" + KeptDirectory.PATHS);
+            + "|gen-\\d+/seg-\\d+/(metadata\\.cq4t|20000101F\\.cq4)|" + KeptDirectory.PATHS + "|" + ChainFiles.NAMES);
 
     private Transfer() {}
 
