@@ -36,7 +36,7 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public final class InProcessGateway implements SystemUnderTest, AutoCloseable {
     /** The most pending writes that the gateway allows a session by default. */
-    public static final int WINDOW = SessionLimits.DEFAULT.responsesPendingMax();
+    public static final int WINDOW = SessionLimits.DEFAULT.responseSlots();
 
     private static final String RESOURCE = "benchmarks/";
     private static final int RETRANSMIT_LENGTH = 16 << 20;

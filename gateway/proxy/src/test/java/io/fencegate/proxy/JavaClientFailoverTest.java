@@ -31,8 +31,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,6 +46,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A Java client keeps its locks, writes and follows when its proxy or a server fails. */
 @Tag("system")
@@ -99,6 +103,35 @@ class JavaClientFailoverTest {
             Await.until(() -> followed.size() >= numbers.size());
             assertEquals(numbers, followed);
             assertTrue(held.isConfirmed());
+        } finally {
+            servers.startGateway();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFullWindowOfWritesOutlivesItsLeader(final boolean hasTls) throws Exception {
+        final String url = hasTls ? startProxy(servers.clientConfig()).url() : servers.udpUrl();
+        final FencegateConnection gate = add(FencegateConnection.connect(url + PATIENT));
+        final String name = "window/" + hasTls;
+        final List<String> numbers =
+                IntStream.range(0, 40_000).mapToObj(Integer::toString).toList();
+
+        try (HeldLock held = gate.mutex(name).acquire()) {
+            final List<CompletableFuture<Receipt>> receipts = new ArrayList<>();
+            for (int i = 0; i < numbers.size(); i++) {
+                receipts.add(held.writeAsync(numbers.get(i).getBytes(UTF_8)));
+                if (i == numbers.size() / 2) {
+                    servers.stopGatewayLeader();
+                }
+            }
+            for (int i = 0; i < numbers.size(); i++) {
+                assertEquals(i, receipts.get(i).join().offset());
+            }
+            final Queue<String> followed = new ConcurrentLinkedQueue<>();
+            add(gate.follow(name, 0, record -> followed.add(numberOf(record.payload()))));
+            Await.until(() -> followed.size() >= numbers.size());
+            assertEquals(numbers, List.copyOf(followed));
         } finally {
             servers.startGateway();
         }

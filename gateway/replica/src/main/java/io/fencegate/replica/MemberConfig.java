@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  *
  * @param node its cluster settings; a member's ingress port takes requests, and the next port sends responses
  * @param gateway its limits, keys, credentials and journal settings; the directories, endpoints, durability and the
- *     limit on pending responses are replaced by the member's
+ *     number of response slots are replaced by the member's
  * @param floor the token floor if this member creates the cluster's journal, else ignored
  * @param eventLoop prepares the thread that runs the event loop
  */
@@ -33,7 +33,7 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor, 
     public static final int PORTS = 6;
 
     /** A response waits for a replication round, so a session needs more in flight than at a single gateway. */
-    static final int RESPONSES_PENDING_MAX = 1024;
+    static final int RESPONSE_SLOTS = 1024;
 
     /** The names of a member's threads, counters and messages. */
     public static final ClusterRole ROLE = new ClusterRole("gateway", "gw");
@@ -62,7 +62,7 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor, 
                         .withRetained(journal.retainedBytes(), journal.retainedNs()),
                 Durability.DISK,
                 gateway.fences(),
-                gateway.sessions().withResponsesPendingMax(RESPONSES_PENDING_MAX),
+                gateway.sessions().withResponseSlots(RESPONSE_SLOTS),
                 gateway.threading(),
                 gateway.keys(),
                 gateway.credentials(),

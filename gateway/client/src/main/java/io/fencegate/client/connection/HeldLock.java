@@ -258,9 +258,9 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /**
-     * Appends a record without waiting for the response. Records are appended in call order. The call blocks while 256
-     * writes or 1 MiB are unacknowledged. If it throws, nothing was written. If the application does not take a
-     * failure from the future, {@link #close()} throws it.
+     * Appends a record without waiting for the response. Records are appended in call order. The call blocks while 8,192
+     * writes or 4 MiB are unacknowledged; or 256 writes or 1 MiB, if four other locks of the connection have more. If it
+     * throws, nothing was written. If the application does not take a failure from the future, {@link #close()} throws it.
      *
      * @param payload the record, which is copied
      * @return a future that always completes, as {@link #write} would return or throw; cancelling it does not cancel

@@ -246,7 +246,7 @@ public final class GatewayLink implements AutoCloseable {
     /** Runs a duty cycle for the session and for the writers that have something to do. */
     public int poll() {
         final long nowNs = timer.nowNs();
-        final int workCount = pollSession(nowNs) + writers.work(nowNs, port());
+        final int workCount = pollSession(nowNs) + runWriters(nowNs, null);
         if (address.relayed() != null && !isIdle()) {
             address.relayed().link().plan().onPending();
             if (isSessionRequested || !writers.areAllResting()) {
@@ -274,7 +274,17 @@ public final class GatewayLink implements AutoCloseable {
     public int poll(final WriterSession writer) {
         isReconnectDeferred = false;
         final long nowNs = timer.nowNs();
-        return pollSession(nowNs) + writer.work(nowNs, port());
+        return pollSession(nowNs) + runWriters(nowNs, writer);
+    }
+
+    /** Runs one writer, or all if it is null. The writes that back pressure has queued then leave in runs. */
+    private int runWriters(final long nowNs, final WriterSession writer) {
+        final GatewaySession active = session();
+        if (active != null) {
+            active.startCollecting();
+        }
+        final int workCount = writer == null ? writers.work(nowNs, port()) : writer.work(nowNs, port());
+        return workCount + (active == null ? 0 : active.endCollecting());
     }
 
     private int pollSession(final long nowNs) {

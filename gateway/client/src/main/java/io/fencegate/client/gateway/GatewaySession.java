@@ -66,6 +66,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private boolean hasReceivedRun;
     private boolean hasUnknownRequest;
     private boolean mayDelayWrites;
+    private boolean isCollecting;
     private boolean hasStartedLogin;
 
     /** Null until the first read. */
@@ -156,6 +157,18 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         mayDelayWrites = isAllowed;
     }
 
+    /** Lets the pipelined writes that are offered before {@link #endCollecting()} share frames. */
+    void startCollecting() {
+        isCollecting = true;
+    }
+
+    /** Sends the collected writes, and returns the work count. */
+    int endCollecting() {
+        isCollecting = false;
+        connection.allowDelay(false);
+        return sendDelayedWrites();
+    }
+
     /**
      * Receives the responses that an active session awaits, and returns their number. It does not replace
      * {@link #poll}.
@@ -203,12 +216,12 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        connection.allowDelay(mayDelayWrites);
+        connection.allowDelay(mayDelay());
         final boolean isPipelined = pending >= PIPELINE_PENDING_MIN;
         if (isPipelined && !hasAskedForRuns) {
             hasAskedForRuns = hasCapacity() && onOffered(publisher.useWriteRuns());
         }
-        final boolean isTaken = isPipelined && mayDelayWrites && hasReceivedRun && runs.isShort(length)
+        final boolean isTaken = isPipelined && mayDelay() && hasReceivedRun && runs.isShort(length)
                 ? hasResponseSlot() && runs.tryAdd(handle, token, sequence, payloadCrc, buffer, offset, length)
                 : hasCapacity()
                         && onOffered(publisher.write(handle, token, sequence, payloadCrc, buffer, offset, length));
@@ -218,8 +231,13 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return isTaken;
     }
 
+    private boolean mayDelay() {
+        return mayDelayWrites || isCollecting && pending >= PIPELINE_PENDING_MIN;
+    }
+
     @Override
     public boolean offerAppend(final int handle, final long token, final long sequence, final Batch batch) {
+        connection.allowDelay(mayDelay());
         if (!hasCapacity() || !appends.offer(handle, token, sequence, batch)) {
             return false;
         }

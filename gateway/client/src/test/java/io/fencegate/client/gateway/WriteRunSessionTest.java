@@ -155,6 +155,20 @@ class WriteRunSessionTest {
         assertEquals(List.of("WriteRun 41+9", "WriteRun 50+1"), channel.take());
     }
 
+    @Test
+    void writesThatBackPressureHasQueuedLeaveInRunsWithinTheDutyCycle() {
+        startRuns();
+        session.allowDelay(false);
+        channel.isBackPressured = true;
+        write(20, 100);
+
+        channel.isBackPressured = false;
+        session.startCollecting();
+        writer.work(0, session);
+        session.endCollecting();
+        assertEquals(List.of("WriteRun 41+9", "WriteRun 50+9", "WriteRun 59+2"), channel.take());
+    }
+
     private void startRuns() {
         write(40, 1);
         acceptRun(1, 2);

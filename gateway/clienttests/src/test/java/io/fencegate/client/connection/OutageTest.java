@@ -46,11 +46,11 @@ class OutageTest {
             final Future<HeldLock> unfenced = spawn(gate.lock("unfenced", Duration.ofHours(1))::acquire);
             final List<Future<Receipt>> writes = new ArrayList<>();
             assertThrows(NotReachableException.class, () -> {
-                while (writes.size() < 1_000) {
+                while (writes.size() < 10_000) {
                     writes.add(held.writeAsync(bytes(writes.size())));
                 }
             });
-            assertEquals(256, writes.size());
+            assertEquals(8_192, writes.size());
             writes.forEach(write -> assertInstanceOf(WriteUnansweredException.class, failureOf(write)));
             assertThrows(WriteUnansweredException.class, held::flush);
             assertInstanceOf(NotReachableException.class, failureOf(unfenced));
@@ -60,7 +60,7 @@ class OutageTest {
             kit.startGateway();
             final FencegateConnection reader = kit.connect();
             Await.until(() -> reader.read("gateway").isPresent());
-            assertEquals(257, held.write(bytes("after")).sequence());
+            assertEquals(8_193, held.write(bytes("after")).sequence());
         }
     }
 

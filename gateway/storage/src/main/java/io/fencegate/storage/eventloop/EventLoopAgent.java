@@ -96,7 +96,7 @@ public final class EventLoopAgent implements Agent {
         counters.sessionsMax(limits.sessionsMax());
         nowNs = clock.nanoTime();
         dutyCycle = new DutyCycle(rules, counters, nowNs);
-        decoder = new RequestDecoder(dutyCycle.requests());
+        decoder = new RequestDecoder(dutyCycle.requests(), dutyCycle.bulkWrites());
         relayed = new RelayedSessions(dutyCycle, decoder, target);
     }
 

@@ -13,7 +13,6 @@ import io.fencegate.storage.trunk.TrunkStream;
 import io.fencegate.storage.trunk.Trunks;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
@@ -23,12 +22,6 @@ import org.agrona.DirectBuffer;
  * <p>Event loop only. After warm-up it allocates only when a client connects or leaves.
  */
 final class RelayedSessions {
-    /** Beside a quiet client, a session that has sent this many bytes waits for its responses before it is read again. */
-    private static final int TURN_LENGTH = 32 * 1024;
-
-    /** How long after a quiet client's response that applies. */
-    private static final long TURNS_NS = TimeUnit.MILLISECONDS.toNanos(250);
-
     /** So many sessions may have long pipelines, which bounds their response slots. Half keep theirs while parked. */
     private static final int GROWN_MAX = 512;
 
@@ -39,11 +32,6 @@ final class RelayedSessions {
     private final ResponseTarget target;
     private long nowNs;
     private int grown;
-
-    /** The last session that sent a short request with none pending, or null. */
-    private Connection quiet;
-
-    private long quietNs;
 
     RelayedSessions(final DutyCycle dutyCycle, final RequestDecoder decoder, final ResponseTarget target) {
         this.dutyCycle = dutyCycle;
@@ -100,9 +88,6 @@ final class RelayedSessions {
         private RequestFilter filter;
         private int responsesMax;
 
-        /** The bytes that were read since no response was pending. */
-        private long turnLength;
-
         private boolean isParked;
         private boolean keepsSlots;
 
@@ -123,17 +108,11 @@ final class RelayedSessions {
                 return 0;
             }
             final int responsesBefore = session.responses().size();
-            final boolean wasQuiet = responsesBefore == 0 && turnLength < TURN_LENGTH;
-            turnLength = responsesBefore == 0 ? 0 : turnLength;
             filter = allowed;
             // Each write of a run counts against the limit, because each may take room in the journal.
             responsesMax = responsesBefore + limit;
             final int requests = stream.poll(this, limit);
             countIfGrown();
-            if (wasQuiet && turnLength < TURN_LENGTH && !stream.hasRequests()) {
-                quiet = this;
-                quietNs = nowNs;
-            }
             return Math.max(requests, session.responses().size() - responsesBefore);
         }
 
@@ -141,13 +120,10 @@ final class RelayedSessions {
         public Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header none) {
             if (session.responses().size() >= responsesMax
                     || !session.isRead()
-                    || hasUsedTurn()
                     || !filter.accepts(RequestDecoder.templateId(buffer, offset, length))) {
                 return Action.ABORT;
             }
-            final Action action = decoder.onMessage(session, buffer, offset, length, length);
-            turnLength += action == Action.ABORT ? 0 : length;
-            return action;
+            return decoder.onMessage(session, buffer, offset, length, length);
         }
 
         private void countIfGrown() {
@@ -162,11 +138,6 @@ final class RelayedSessions {
             return keepsSlots
                     || !session.responses().hasGrown()
                     || session.responses().size() == 0;
-        }
-
-        /** Every write waits for all bytes that are ahead of it in the journal. */
-        private boolean hasUsedTurn() {
-            return turnLength >= TURN_LENGTH && quiet != null && quiet != this && nowNs - quietNs < TURNS_NS;
         }
 
         @Override
@@ -196,9 +167,6 @@ final class RelayedSessions {
 
         @Override
         public void selectForResponses() {
-            if (quiet == this && turnLength < TURN_LENGTH) {
-                quietNs = nowNs;
-            }
             target.select(stream);
             target.onTransport(transport);
         }

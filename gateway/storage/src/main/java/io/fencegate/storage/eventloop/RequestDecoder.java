@@ -27,6 +27,7 @@ import io.fencegate.codecs.wire.WriteRunDecoder;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.storage.flow.AppendRequest;
+import io.fencegate.storage.flow.BulkWrites;
 import io.fencegate.storage.flow.RequestHandler;
 import io.fencegate.storage.flow.TrimRequest;
 import io.fencegate.storage.flow.WriteRunRequest;
@@ -67,13 +68,15 @@ final class RequestDecoder {
     private final TrimDecoder trim = new TrimDecoder();
     private final AppendRequest appendRequest = new AppendRequest();
     private final TrimRequest trimRequest = new TrimRequest();
+    private final BulkWrites bulkWrites;
     private RequestHandler handler;
 
     /** The opens, of any session, since one last ended a poll. */
     private int opens;
 
-    RequestDecoder(final RequestHandler handler) {
+    RequestDecoder(final RequestHandler handler, final BulkWrites bulkWrites) {
         this.handler = handler;
+        this.bulkWrites = bulkWrites;
     }
 
     void handler(final RequestHandler next) {
@@ -97,6 +100,38 @@ final class RequestDecoder {
      * @return {@code ABORT} if the message must be passed again, {@code BREAK} if the poll must end after it
      */
     Action onMessage(
+            final Session session,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final int lengthSent) {
+        final int templateId = templateId(buffer, offset, length);
+        if (!carriesRecords(templateId)) {
+            return onAnyMessage(session, buffer, offset, length, lengthSent);
+        }
+        if (!bulkWrites.mayRead(session, length)) {
+            return Action.ABORT;
+        }
+        final int responsesBefore = session.responses().size();
+        final Action action = onRecords(session, buffer, offset, length, lengthSent);
+        if (session.responses().size() > responsesBefore) {
+            // All parts of a batch reach the journal with the last one.
+            final int batchLength = templateId == AppendDecoder.TEMPLATE_ID
+                    ? appendRequest.header().payloadLength()
+                    : 0;
+            bulkWrites.onRead(session, Math.max(length, batchLength));
+        }
+        return action;
+    }
+
+    private static boolean carriesRecords(final int templateId) {
+        return templateId == WriteDecoder.TEMPLATE_ID
+                || templateId == WriteRunDecoder.TEMPLATE_ID
+                || templateId == AppendDecoder.TEMPLATE_ID
+                || templateId == OpenAndWriteDecoder.TEMPLATE_ID;
+    }
+
+    private Action onRecords(
             final Session session,
             final DirectBuffer buffer,
             final int offset,

@@ -51,6 +51,7 @@ public final class DutyCycle {
 
     private final ConnectionList connections = new ConnectionList();
 
+    private final BulkWrites bulkWrites = new BulkWrites();
     private final EventLoopCounters counters;
 
     private GatewayRules rules;
@@ -84,9 +85,15 @@ public final class DutyCycle {
         return rules.requests();
     }
 
+    /** Returns what a connection asks before it passes on a write. */
+    public BulkWrites bulkWrites() {
+        return bulkWrites;
+    }
+
     /** Replaces the rules. {@code epochNs} is the wall-clock time. */
     public void setRules(final GatewayRules next, final long epochNs) {
         rules = next;
+        bulkWrites.onNewRules();
         rules.onTurn(nowNs, epochNs);
     }
 
@@ -98,6 +105,7 @@ public final class DutyCycle {
      */
     public void startCycle(final long timeNs, final long epochNs) {
         nowNs = timeNs;
+        bulkWrites.onDutyCycle(timeNs);
         rules.onTurn(timeNs, epochNs);
     }
 
@@ -117,6 +125,7 @@ public final class DutyCycle {
         if (fragments > 0) {
             work += fragments + releaseResponses();
         }
+        work += pollWaiting();
         if (work > 0) {
             emptyIdlePolls = 0;
             emptyActivePolls = 0;
@@ -145,6 +154,18 @@ public final class DutyCycle {
             }
         }
         return 0;
+    }
+
+    /**
+     * Polls the bulk writers that wait for room, in turns. It follows the responses, which make that room. A turn counts
+     * as work, so that another cycle sends its responses and gives the remaining turns.
+     */
+    private int pollWaiting() {
+        int work = 0;
+        for (int left = ACTIVE_POLLS_PER_CYCLE; left > 0 && bulkWrites.hasTurn() && rules.recordsMax() > 0; left--) {
+            work += 1 + poll(bulkWrites.takeTurn());
+        }
+        return work;
     }
 
     /** Polls active connections in round-robin order, and marks the silent ones idle. */
@@ -181,8 +202,9 @@ public final class DutyCycle {
             idleNext = idleNext >= connections.activeCount() && idleNext < connections.size()
                     ? idleNext
                     : connections.activeCount();
-            final int fragments = poll(connections.get(idleNext));
-            if (fragments > 0) {
+            final SessionConnection connection = connections.get(idleNext);
+            final int fragments = poll(connection);
+            if (fragments > 0 || connection.session().awaitsTurn()) {
                 work += fragments;
                 connections.markActive(idleNext);
             }
@@ -208,20 +230,26 @@ public final class DutyCycle {
 
     private int poll(final SessionConnection connection) {
         final Session session = connection.session();
+        if (session.awaitsTurn()) {
+            session.heard(nowNs);
+            return 0;
+        }
         final int recordsMax = rules.recordsMax();
         final boolean isAllRead = session.isRead() && recordsMax > 0;
         final int pending = session.responses().size();
+        final int slotsBefore = session.responses().slotsUsed();
         int fragments = 0;
         if (isAllRead) {
             fragments = connection.poll(Math.min(FRAGMENTS_PER_CYCLE, recordsMax), RequestFilter.ALL);
         } else if (session.isRead()) {
             fragments = connection.poll(1, rules.hasRoomForFence() ? RequestFilter.NO_WRITE : RequestFilter.NO_RECORD);
         }
-        if (session.responses().size() > pending) {
-            rules.onRequests(session, session.responses().size() - pending);
+        if (session.responses().slotsUsed() > slotsBefore) {
+            rules.onRequests(session, session.responses().slotsUsed() - slotsBefore);
         }
+        bulkWrites.onPolled(connection, session.responses().size() > pending);
         // A session that is held back by the gateway must not time out as silent.
-        if (fragments > 0 || !isAllRead) {
+        if (fragments > 0 || !isAllRead || session.awaitsTurn()) {
             session.heard(nowNs);
         }
         return fragments;
@@ -236,6 +264,7 @@ public final class DutyCycle {
         int work = 0;
         final long durablePosition = rules.durablePosition();
         final long fenceOffsetSynced = rules.fenceOffsetSynced();
+        bulkWrites.onDurable(durablePosition);
         // A connection with pending responses is always active.
         for (int i = 0; i < connections.activeCount(); i++) {
             final SessionConnection connection = connections.get(i);
@@ -310,6 +339,7 @@ public final class DutyCycle {
     private void end(final int index, final SessionEnd reason) {
         final SessionConnection connection = connections.get(index);
         connections.remove(index);
+        bulkWrites.onEnd(connection);
         rules.onEnd(connection.session(), reason);
         if (!connection.session().isRelayed()) {
             counters.sessions(--directCount);

@@ -24,7 +24,8 @@ public interface GatewayRules {
      * Reports that requests of a session were just decided.
      *
      * @param session that sent them
-     * @param responseCount how many responses were queued for them, from 1
+     * @param responseCount how many slots their responses have taken, from 1; an acceptance that joins the run of an
+     *     earlier slot takes none, and waits for its record
      */
     default void onRequests(final Session session, final int responseCount) {
         // Only a replicated gateway delays a response beyond the durability of what it reports.

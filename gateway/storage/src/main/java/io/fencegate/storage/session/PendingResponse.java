@@ -34,6 +34,7 @@ public final class PendingResponse {
     private boolean hasOffset;
     private long positionNeeded;
     private long fenceOffsetNeeded;
+    private int count;
 
     /** Makes this the response to a hello. It waits for nothing. */
     public void welcome(final long correlationId) {
@@ -217,6 +218,26 @@ public final class PendingResponse {
                 && record().position() == first.record().position() + distance;
     }
 
+    /** Makes this stand for another acceptance too, if that is the next of its run. It then waits for both. */
+    boolean tryJoin(final PendingResponse next) {
+        final boolean joins = isNewlyAccepted() && next.continuesRun(this, count);
+        if (joins) {
+            count++;
+            positionNeeded = Math.max(positionNeeded, next.positionNeeded);
+            holdUntil(next.fenceOffsetNeeded);
+        }
+        return joins;
+    }
+
+    /** Returns the number of responses that this stands for. The fields are those of the first. */
+    int count() {
+        return count;
+    }
+
+    long positionNeeded() {
+        return positionNeeded;
+    }
+
     boolean isNewlyAccepted() {
         return kind == ResponseKind.WRITE_ACCEPTED && verdict == Verdict.ACCEPTED;
     }
@@ -334,5 +355,6 @@ public final class PendingResponse {
         hasOffset = false;
         positionNeeded = 0;
         fenceOffsetNeeded = 0;
+        count = 1;
     }
 }

@@ -4,34 +4,46 @@ package io.fencegate.storage.session;
  * The pending responses of one session. They are sent in request order, each once what it reports is durable. One extra
  * slot holds the {@code OVERLOADED} refusal; while that is taken too, the session is not read.
  *
+ * <p>In a session that uses runs, the consecutive acceptances of one duty cycle share a slot, so a pipeline may have many
+ * more responses than slots. While it has no free slot, it is not read either.
+ *
  * <p>A direct session's slots are allocated at the start, and a relayed one's when it first needs them. Event loop only.
  */
 public final class ResponseQueue {
     private static final int SLOTS_MIN = 4;
 
     private final int capacity;
+    private final int slotsMax;
     private PendingResponse[] slots = {};
     private int head;
+
+    /** The slots in use. */
     private int count;
+
+    /** The responses in them. */
+    private int size;
+
+    private boolean mayJoinNewest;
     private boolean isBlocked;
     private boolean usesRuns;
     private int runLength = 1;
 
     /** Creates a queue for {@code capacity} pending responses, which must be positive. */
     public ResponseQueue(final int capacity) {
-        this(capacity, false);
+        this(capacity, capacity, false);
     }
 
-    ResponseQueue(final int capacity, final boolean startsSmall) {
+    ResponseQueue(final int capacity, final int slotsMax, final boolean startsSmall) {
         if (capacity < 1) {
             throw new IllegalArgumentException("response queue capacity must be positive: capacity=" + capacity);
         }
         this.capacity = capacity;
-        resize(startsSmall ? SLOTS_MIN : capacity + 1);
+        this.slotsMax = Math.min(slotsMax, capacity);
+        resize(startsSmall ? SLOTS_MIN : slotsMax + 1);
     }
 
     private void resize(final int length) {
-        final PendingResponse[] resized = new PendingResponse[Math.min(length, capacity + 1)];
+        final PendingResponse[] resized = new PendingResponse[Math.min(length, slotsMax + 1)];
         for (int i = 0; i < resized.length; i++) {
             resized[i] = i < slots.length ? slots[at(i)] : new PendingResponse();
         }
@@ -51,16 +63,25 @@ public final class ResponseQueue {
 
     /** Returns whether any slot is free, including the extra one. If not, no request may be read. */
     public boolean hasRoom() {
-        return count <= capacity;
+        return size <= capacity && count <= slotsMax;
     }
 
     /** Returns whether the limit is reached, so that the next response must be {@code OVERLOADED}. */
     public boolean isFull() {
-        return count >= capacity;
+        return size >= capacity;
     }
 
     public int size() {
+        return size;
+    }
+
+    public int slotsUsed() {
         return count;
+    }
+
+    /** Returns the journal position that the newest response waits for, or 0. */
+    public long newestPosition() {
+        return count == 0 ? 0 : slots[at(count - 1)].positionNeeded();
     }
 
     /**
@@ -70,7 +91,7 @@ public final class ResponseQueue {
      */
     public PendingResponse reserve() {
         if (!hasRoom()) {
-            throw new IllegalStateException("the response queue is full: count=" + count + " capacity=" + capacity);
+            throw new IllegalStateException("the response queue is full: size=" + size + " slots=" + count);
         }
         if (count == slots.length) {
             resize(2 * count);
@@ -80,17 +101,21 @@ public final class ResponseQueue {
 
     /** Queues the response in the reserved slot. */
     public void add() {
-        count++;
+        size++;
+        if (!mayJoinNewest || !slots[at(count - 1)].tryJoin(slots[at(count)])) {
+            count++;
+            mayJoinNewest = usesRuns;
+        }
     }
 
     /**
      * Makes the newest responses also wait for an offset of the fence log.
      *
-     * @param responseCount how many, at most {@link #size()}
+     * @param slotCount those of how many slots, at most {@link #slotsUsed()}
      * @param fenceOffset that must be synced before they are sent
      */
-    public void holdNewest(final int responseCount, final long fenceOffset) {
-        for (int i = count - responseCount; i < count; i++) {
+    public void holdNewest(final int slotCount, final long fenceOffset) {
+        for (int i = count - slotCount; i < count; i++) {
             slots[at(i)].holdUntil(fenceOffset);
         }
     }
@@ -119,32 +144,39 @@ public final class ResponseQueue {
             final Session session, final long durablePosition, final long fenceOffsetSynced, final ResponseSink sink) {
         int released = 0;
         isBlocked = false;
+        // A slot that went on growing would never be ready.
+        mayJoinNewest = false;
         while (count > 0) {
             final PendingResponse response = slots[head];
             if (!response.isReady(durablePosition, fenceOffsetSynced)) {
                 break;
             }
-            runLength = usesRuns && response.isNewlyAccepted() ? readyRunLength(durablePosition, fenceOffsetSynced) : 1;
+            runLength = response.count();
+            final int runSlots =
+                    usesRuns && response.isNewlyAccepted() ? extendRun(durablePosition, fenceOffsetSynced) : 1;
             final ResponseSink.Result result = sink.onResponse(session, response, durablePosition);
             if (result != ResponseSink.Result.SENT) {
                 isBlocked = result == ResponseSink.Result.BLOCKED;
                 break;
             }
-            head = at(runLength);
-            count -= runLength;
+            head = at(runSlots);
+            count -= runSlots;
+            size -= runLength;
             released += runLength;
         }
         return released;
     }
 
-    private int readyRunLength(final long durablePosition, final long fenceOffsetSynced) {
-        int length = 1;
-        while (length < count
-                && slots[at(length)].continuesRun(slots[head], length)
-                && slots[at(length)].isReady(durablePosition, fenceOffsetSynced)) {
-            length++;
+    /** Adds the ready slots that continue the first one's run to {@link #runLength}, and returns how many the run has. */
+    private int extendRun(final long durablePosition, final long fenceOffsetSynced) {
+        int runSlots = 1;
+        while (runSlots < count
+                && slots[at(runSlots)].continuesRun(slots[head], runLength)
+                && slots[at(runSlots)].isReady(durablePosition, fenceOffsetSynced)) {
+            runLength += slots[at(runSlots)].count();
+            runSlots++;
         }
-        return length;
+        return runSlots;
     }
 
     /** {@return whether the last {@link #release} stopped at back pressure} */

@@ -27,6 +27,8 @@ public final class Session {
     private boolean usesOffsets;
     private long helloAwaitedNs;
     private long activityNs;
+    private long bulkUntilNs;
+    private boolean awaitsTurn;
     private long blockedSinceNs = NOT_BLOCKED;
 
     /** Creates an anonymous session that may use every name. */
@@ -44,7 +46,8 @@ public final class Session {
         this.limits = limits;
         identity = new SessionIdentity(permit.principal());
         this.permit = permit;
-        responses = new ResponseQueue(limits.responsesPendingMax(), isRelayed);
+        responses = new ResponseQueue(limits.responsesPendingMax(), limits.responseSlots(), isRelayed);
+        bulkUntilNs = nowNs;
         helloAwaitedNs = nowNs;
         activityNs = nowNs;
     }
@@ -181,6 +184,26 @@ public final class Session {
     /** Records how far a {@code WriteRun} has been decided, or 0 once all of it has. */
     public void runWritesDecided(final int count) {
         runWritesDecided = count;
+    }
+
+    /** Makes the session count as a bulk writer until the given time. */
+    public void bulkUntilNs(final long timeNs) {
+        bulkUntilNs = timeNs;
+    }
+
+    /** Returns whether the session has sent a bulk write lately. */
+    public boolean isBulk(final long nowNs) {
+        return nowNs - bulkUntilNs < 0;
+    }
+
+    /** Sets whether the session's next request is a bulk write that waits for its turn. */
+    public void awaitsTurn(final boolean value) {
+        awaitsTurn = value;
+    }
+
+    /** Returns whether the session must not be read before its turn. */
+    public boolean awaitsTurn() {
+        return awaitsTurn;
     }
 
     /** Notes that the client reads the responses that carry offsets. */

@@ -8,6 +8,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.fencegate.storage.flow.BulkWrites;
 import io.fencegate.storage.flow.RequestFilter;
 import io.fencegate.storage.flow.RequestHandler;
 import io.fencegate.storage.session.Session;
@@ -86,7 +87,7 @@ class ClientConnectionTest {
                 new Session(SessionLimits.DEFAULT, 0),
                 null);
         connection = new ClientConnection(
-                channel, new RequestDecoder(handler), new ResponseTarget(), new Handover(1), clock);
+                channel, new RequestDecoder(handler, new BulkWrites()), new ResponseTarget(), new Handover(1), clock);
     }
 
     private int sendAndPoll(final int count) {

@@ -13,6 +13,7 @@ import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
 import io.fencegate.core.fence.WriteRequest;
+import io.fencegate.storage.flow.BulkWrites;
 import io.fencegate.storage.flow.RequestFilter;
 import io.fencegate.storage.flow.RequestHandler;
 import io.fencegate.storage.session.Session;
@@ -127,7 +128,9 @@ class RequestAssemblerTest {
                     return method.getReturnType() == boolean.class ? takesAppends : null;
                 });
         return new RequestAssembler(
-                new Session(SessionLimits.DEFAULT, 0), new RequestDecoder(handler), MESSAGE_LENGTH_MAX);
+                new Session(SessionLimits.DEFAULT, 0),
+                new RequestDecoder(handler, new BulkWrites()),
+                MESSAGE_LENGTH_MAX);
     }
 
     private Header header(final byte flags) {

@@ -27,7 +27,7 @@ class ResponseQueueTest {
 
     @Test
     void aSmallQueueKeepsItsOrderWhileItGrowsAndShrinks() {
-        final ResponseQueue small = new ResponseQueue(256, true);
+        final ResponseQueue small = new ResponseQueue(256, 256, true);
         final List<Long> sequences = new ArrayList<>();
         final ResponseSink sink = (any, response, durable) -> {
             sequences.add(response.sequence());

@@ -1,6 +1,8 @@
 package io.fencegate.storage.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayList;
@@ -11,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which acceptances share one response. */
 class ResponseRunTest {
-    private final ResponseQueue queue = new ResponseQueue(4);
+    private ResponseQueue queue = new ResponseQueue(4);
     private final List<String> sent = new ArrayList<>();
 
     @Test
@@ -24,21 +26,63 @@ class ResponseRunTest {
     @Test
     void aRunEndsBeforeARecordThatIsNotDurable() {
         queue.useRuns();
-        accept(1, 4);
+        accept(1, 3);
+        assertEquals(0, release(0, 0));
+        accept(4, 4);
         assertEquals(3, release(13, 0));
         accept(5, 7);
         assertEquals(4, release(17, 0));
-        assertEquals(List.of("1+3", "4+4"), sent, "the second run wraps around the queue");
+        assertEquals(List.of("1+3", "4+4"), sent, "the second run joins two slots");
         assertEquals(0, queue.size());
     }
 
     @Test
     void aRunEndsBeforeAResponseThatIsHeld() {
         queue.useRuns();
-        accept(1, 3);
+        accept(1, 2);
+        assertEquals(0, release(0, 0));
+        accept(3, 3);
         queue.holdNewest(1, 8);
         assertEquals(2, release(Long.MAX_VALUE, 7));
         assertEquals(List.of("1+2"), sent);
+    }
+
+    @Test
+    void acceptancesThatShareASlotWaitForTheLastRecord() {
+        queue.useRuns();
+        add(Verdict.DUPLICATE, 7, 9, 1, 1, 11);
+        accept(2, 3);
+        queue.holdNewest(2, 7);
+        accept(4, 4);
+        assertEquals(2, queue.slotsUsed());
+        assertEquals(0, release(Long.MAX_VALUE, 6));
+        assertEquals(1, release(13, 7));
+        assertEquals(3, release(14, 7));
+        assertEquals(List.of("1+1", "2+3"), sent);
+    }
+
+    @Test
+    void aPipelineHasMoreResponsesThanSlots() {
+        queue = new ResponseQueue(1_000, 2, false);
+        queue.useRuns();
+        accept(1, 500);
+        release(0, 0);
+        accept(501, 999);
+        assertFalse(queue.isFull());
+        accept(1_000, 1_000);
+        assertTrue(queue.isFull());
+        assertEquals(1_000, release(Long.MAX_VALUE, 0));
+        assertEquals(List.of("1+1000"), sent);
+    }
+
+    @Test
+    void aSessionWithoutAFreeSlotIsHeldBackAndNotRefused() {
+        queue = new ResponseQueue(1_000, 2, false);
+        accept(1, 3);
+        assertFalse(queue.hasRoom());
+        assertFalse(queue.isFull());
+        release(11, 0);
+        assertTrue(queue.hasRoom());
     }
 
     @Test

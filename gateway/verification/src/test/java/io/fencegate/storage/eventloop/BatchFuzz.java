@@ -7,6 +7,7 @@ import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
+import io.fencegate.storage.flow.BulkWrites;
 import io.fencegate.storage.flow.EventLoopCounters;
 import io.fencegate.storage.flow.Recorder;
 import io.fencegate.storage.flow.RulesContext;
@@ -55,7 +56,7 @@ public final class BatchFuzz {
             rules.requests().onHello(session, 1, 1, WireLimits.PROTOCOL_VERSION);
             rules.requests().onOpen(session, 2, open.grant(Token.of(1, 1), 1, 0));
 
-            final RequestDecoder decoder = new RequestDecoder(rules.requests());
+            final RequestDecoder decoder = new RequestDecoder(rules.requests(), new BulkWrites());
             int offset = 0;
             while (offset < bytes.length && session.isRead()) {
                 session.responses().release(session, Long.MAX_VALUE, Long.MAX_VALUE, rules.sink());

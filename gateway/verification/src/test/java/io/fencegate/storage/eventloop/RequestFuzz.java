@@ -1,5 +1,6 @@
 package io.fencegate.storage.eventloop;
 
+import io.fencegate.storage.flow.BulkWrites;
 import io.fencegate.storage.flow.RequestHandler;
 import io.fencegate.verification.fuzz.Listener;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -11,7 +12,7 @@ public final class RequestFuzz {
     /** Called by Jazzer. @param bytes any message */
     public static void fuzzerTestOneInput(final byte[] bytes) {
         final Listener listener = new Listener();
-        new RequestDecoder(listener.as(RequestHandler.class))
+        new RequestDecoder(listener.as(RequestHandler.class), new BulkWrites())
                 .onMessage(null, new UnsafeBuffer(bytes), 0, bytes.length, bytes.length);
         listener.mustHaveHeardOnce();
     }

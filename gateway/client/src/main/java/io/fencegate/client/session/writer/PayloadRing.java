@@ -16,7 +16,7 @@ final class PayloadRing {
     static final long NO_ROOM = -1;
 
     private final UnsafeBuffer buffer;
-    private final int capacityMax;
+    private int capacityMax;
     private int mask;
     private long head;
     private long tail;
@@ -57,6 +57,11 @@ final class PayloadRing {
         buffer.wrap(doubled);
         mask = doubled.length - 1;
         return true;
+    }
+
+    /** Raises the maximum length, to a power of two. */
+    void enlarge(final int lengthMax) {
+        capacityMax = lengthMax;
     }
 
     int capacityMax() {

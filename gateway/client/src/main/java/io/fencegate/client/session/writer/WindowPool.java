@@ -6,8 +6,13 @@ import java.util.Deque;
 /**
  * Lends {@link WriteWindow}s to writers while they have writes, so that an idle writer holds no buffers. Not
  * thread-safe.
+ *
+ * <p>A writer that fills its window may enlarge it, so that a slow commit does not bound its rate. Only a few can at a
+ * time, which bounds the memory of many busy writers.
  */
 public final class WindowPool {
+    static final int LARGE_WINDOWS_MAX = 4;
+
     private static final int WRITES_INITIAL = 2;
     private static final int PAYLOADS_LENGTH_INITIAL = 256;
 
@@ -17,11 +22,28 @@ public final class WindowPool {
     private final Deque<WriteWindow> free = new ArrayDeque<>();
     private final int writesMax;
     private final int retransmitLength;
+    private final int largeWritesMax;
+    private final int largeRetransmitLength;
     private final WriteWindow placeholder;
     private int footprint;
+    private int largeLent;
 
-    /** Creates an empty pool. The limits are those of {@link WriteWindow#WriteWindow(int, int)}. */
+    /** A large window for the next burst, or null. */
+    private WriteWindow largeSpare;
+
+    /** Creates a pool without large windows. The limits are those of {@link WriteWindow#WriteWindow(int, int)}. */
     public WindowPool(final int writesMax, final int retransmitLength) {
+        this(writesMax, retransmitLength, writesMax, retransmitLength);
+    }
+
+    /** Creates a pool whose large windows have the second pair of limits, which are powers of two. */
+    public WindowPool(
+            final int writesMax,
+            final int retransmitLength,
+            final int largeWritesMax,
+            final int largeRetransmitLength) {
+        this.largeWritesMax = largeWritesMax;
+        this.largeRetransmitLength = largeRetransmitLength;
         this.writesMax = writesMax;
         this.retransmitLength = retransmitLength;
         this.placeholder = create();
@@ -32,7 +54,14 @@ public final class WindowPool {
         return placeholder;
     }
 
-    WriteWindow borrow() {
+    /** {@code wantsLarge} is set for a writer that has needed a large window before. */
+    WriteWindow borrow(final boolean wantsLarge) {
+        if (wantsLarge && largeSpare != null && largeLent < LARGE_WINDOWS_MAX) {
+            final WriteWindow large = largeSpare;
+            largeSpare = null;
+            largeLent++;
+            return large;
+        }
         if (free.isEmpty()) {
             return create();
         }
@@ -40,8 +69,26 @@ public final class WindowPool {
         return free.pop();
     }
 
+    /** Returns false if a borrowed window is large already, or too many others are. */
+    boolean tryEnlarge(final WriteWindow window) {
+        if (largeWritesMax <= window.writesMax() || largeLent == LARGE_WINDOWS_MAX) {
+            return false;
+        }
+        window.enlarge(largeWritesMax, largeRetransmitLength);
+        largeLent++;
+        return true;
+    }
+
+    /** A closed writer keeps its window, which no longer counts against the limit. */
+    void abandon(final WriteWindow window) {
+        largeLent -= window.isLarge() ? 1 : 0;
+    }
+
     void recycle(final WriteWindow window) {
-        if (footprint + window.footprint() <= FOOTPRINT_MAX) {
+        if (window.isLarge()) {
+            largeLent--;
+            largeSpare = window;
+        } else if (footprint + window.footprint() <= FOOTPRINT_MAX) {
             free.push(window);
             footprint += window.footprint();
         }

@@ -35,7 +35,8 @@ public final class WriteWindow {
 
     private final PayloadCrc payloadCrc = new PayloadCrc();
     private final PayloadRing payloads;
-    private final int capacityMax;
+    private int capacityMax;
+    private boolean isLarge;
     private int mask;
     private long[] sequences;
     private int[] payloadCrcs;
@@ -111,6 +112,22 @@ public final class WriteWindow {
     /** {@return whether the limit on writes is reached} */
     public boolean isFull() {
         return tail - head >= capacityMax;
+    }
+
+    /** {@return the limit on writes} */
+    public int writesMax() {
+        return capacityMax;
+    }
+
+    /** Raises both limits, to powers of two. */
+    void enlarge(final int writesMax, final int retransmitLength) {
+        isLarge = true;
+        capacityMax = writesMax;
+        payloads.enlarge(retransmitLength);
+    }
+
+    boolean isLarge() {
+        return isLarge;
     }
 
     /** {@return whether the oldest write has an outcome} */

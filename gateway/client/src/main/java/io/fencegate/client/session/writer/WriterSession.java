@@ -66,6 +66,7 @@ public final class WriterSession {
     private boolean hasSettled = true;
     private boolean hasResponse;
     private boolean isReopening;
+    private boolean wantsLargeWindow;
 
     /** Whether a request was refused or lost since the last success. */
     private boolean isRetrying;
@@ -143,7 +144,9 @@ public final class WriterSession {
         if (refusal < 0) {
             return refusal;
         }
-        return window.add(sequenceNext, buffer, offset, length) ? onQueued(port, 1) : OfferCode.BACK_PRESSURED;
+        final boolean isAdded = window.add(sequenceNext, buffer, offset, length)
+                || tryEnlargeWindow() && window.add(sequenceNext, buffer, offset, length);
+        return isAdded ? onQueued(port, 1) : OfferCode.BACK_PRESSURED;
     }
 
     /** Queues a deletion of the resource, as {@link #offer} queues a write. */
@@ -204,10 +207,15 @@ public final class WriterSession {
             return OfferCode.TOO_LARGE;
         }
         if (pool != null && window == pool.placeholder()) {
-            window = pool.borrow();
+            window = pool.borrow(wantsLargeWindow);
         }
         hasSettled |= window.unsettled() == 0;
-        return window.isFull() ? OfferCode.WINDOW_FULL : 0;
+        return window.isFull() && !tryEnlargeWindow() ? OfferCode.WINDOW_FULL : 0;
+    }
+
+    private boolean tryEnlargeWindow() {
+        wantsLargeWindow = true;
+        return pool != null && pool.tryEnlarge(window);
     }
 
     private long onQueued(final SessionPort port, final int count) {
@@ -222,7 +230,12 @@ public final class WriterSession {
 
     /** Returns a borrowed window to its pool, if it is empty. */
     public void recycleWindow() {
-        if (pool != null && window != pool.placeholder() && window.size() == 0 && !window.hasAbandoned()) {
+        final boolean isAbandoned = life.state() == WriterState.CLOSED && window.isLarge();
+        if (pool != null
+                && window != pool.placeholder()
+                && window.size() == 0
+                && !window.hasAbandoned()
+                && !isAbandoned) {
             final WriteWindow borrowed = window;
             window = pool.placeholder();
             pool.recycle(borrowed);
@@ -490,6 +503,9 @@ public final class WriterSession {
         final boolean wasActive = life.isActive();
         abandonOpen();
         life.close();
+        if (pool != null) {
+            pool.abandon(window);
+        }
         if (group != null) {
             group.onClosed(this, wasActive);
         }

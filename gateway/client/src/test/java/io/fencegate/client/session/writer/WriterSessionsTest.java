@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Many writers on one session, with borrowed windows. */
 class WriterSessionsTest {
     private final FakePort port = new FakePort();
-    private final WindowPool pool = new WindowPool(32, 1024);
+    private WindowPool pool = new WindowPool(32, 1024);
     private final WriterSessions writers = new WriterSessions();
 
     @Test
@@ -123,6 +123,76 @@ class WriterSessionsTest {
         assertNotSame(borrowed, writer.window());
         assertEquals(1, offer(next, "b"));
         assertSame(borrowed, next.window());
+    }
+
+    @Test
+    void onlyAFewWritersAtATimeHaveLargeWindows() {
+        pool = new WindowPool(4, 64, 16, 256);
+        final List<WriterSession> large = IntStream.rangeClosed(1, WindowPool.LARGE_WINDOWS_MAX)
+                .mapToObj(this::open)
+                .toList();
+        final WriterSession byCount = open(10);
+        final WriterSession byLength = open(11);
+        large.forEach(writer -> assertEquals(16, fill(writer, "x")));
+        assertEquals(4, fill(byCount, "x"));
+        assertEquals(2, fill(byLength, "x".repeat(32)));
+
+        large.get(0).close();
+        assertEquals(12, fill(byCount, "x"));
+        assertEquals(0, fill(byLength, "x".repeat(32)));
+        acceptAll(large.get(1));
+        assertEquals(6, fill(byLength, "x".repeat(32)));
+        assertEquals(4, fill(large.get(1), "x"));
+    }
+
+    @Test
+    void aLargeWindowIsKeptForTheNextBurstAndNotLentToOthers() {
+        pool = new WindowPool(4, 64, 16, 256);
+        final WriterSession bulk = open(1);
+        final WriterSession quiet = open(2);
+        fill(bulk, "x");
+        final WriteWindow large = bulk.window();
+        acceptAll(bulk);
+        offer(quiet, "x");
+        assertNotSame(large, quiet.window());
+        offer(bulk, "x");
+        assertSame(large, bulk.window());
+    }
+
+    @Test
+    void aLargeWindowIsResentInOrderFromTheRefusedWrite() {
+        pool = new WindowPool(4, 64, 16, 256);
+        final WriterSession writer = open(1);
+        final List<String> all =
+                IntStream.rangeClosed(1, 16).mapToObj(i -> i + "=record " + i).toList();
+        all.forEach(write -> offer(writer, write.substring(write.indexOf('=') + 1)));
+        for (int sequence = 1; sequence <= 5; sequence++) {
+            assertTrue(writer.onAccepted(sequence, Verdict.ACCEPTED, 1, sequence));
+        }
+        assertTrue(writer.onRefused(6, Verdict.OVERLOADED, 0, 0, 0));
+        for (int sequence = 7; sequence <= 16; sequence++) {
+            assertTrue(writer.onRefused(sequence, Verdict.SEQUENCE_GAP, 0, 0, 6));
+        }
+        port.takeSent();
+        writers.work(100, port);
+        assertEquals(all.subList(5, 16), port.takeSent());
+    }
+
+    /** Returns how many writes the window has taken. */
+    private int fill(final WriterSession writer, final String payload) {
+        int count = 0;
+        while (offer(writer, payload) > 0) {
+            count++;
+        }
+        return count;
+    }
+
+    private static void acceptAll(final WriterSession writer) {
+        while (writer.window().size() > 0) {
+            assertTrue(writer.onAccepted(writer.window().sequence(), Verdict.ACCEPTED, 1, 1));
+            writer.window().remove();
+        }
+        writer.recycleWindow();
     }
 
     @Test

@@ -51,7 +51,9 @@ public final class LockWriter implements Polled {
     /** The state machine never gives up: timeouts are applied here. */
     private static final long NO_TIMEOUT_NS = Long.MAX_VALUE / 4;
 
-    private static final int UNCOMPLETED_MAX = 4 * ClientLoop.WINDOW_WRITES_MAX;
+    /** So many windows of futures may be incomplete, because their continuations are slow. */
+    private static final int UNCOMPLETED_WINDOWS_MAX = 4;
+
     private static final long BURST_POLL_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final int BURST_WRITES_MIN = 8;
 
@@ -323,7 +325,9 @@ public final class LockWriter implements Polled {
         if (trimsTimedOut > 0) {
             return false;
         }
-        if (write.future != null && uncompleted().get() >= UNCOMPLETED_MAX) {
+        if (write.future != null
+                && uncompleted().get()
+                        >= UNCOMPLETED_WINDOWS_MAX * session.window().writesMax()) {
             return false;
         }
         // A mismatch is routine, and would take along the writes that other threads had queued after it.

@@ -70,11 +70,16 @@ public final class ClientLoop {
     /** How often a call that waits for a client checks whether the login was refused. */
     public static final long LOGIN_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** The writes that one lock may have pending. */
-    public static final int WINDOW_WRITES_MAX = 256;
+    /** The writes that one lock may have pending, unless its {@link WindowPool} enlarges its window. */
+    private static final int WINDOW_WRITES_MAX = 256;
 
     /** The total length of their payloads, in bytes. */
     private static final int WINDOW_LENGTH_MAX = 1 << 20;
+
+    /** An enlarged window holds 40 ms of 200,000 writes a second, or of 100 MB a second. */
+    private static final int LARGE_WINDOW_WRITES_MAX = 8192;
+
+    private static final int LARGE_WINDOW_LENGTH_MAX = 4 << 20;
 
     /** Half of the 256 responses that the sequencer keeps for a client, so that it still recognizes a repeat. */
     private static final int COMMAND_WINDOW = 128;
@@ -584,7 +589,8 @@ public final class ClientLoop {
 
     /** The pool is new too, because a full heap may have left the old one half updated. */
     private void use(final FencegateClient connected) {
-        windows = new WindowPool(WINDOW_WRITES_MAX, WINDOW_LENGTH_MAX);
+        windows =
+                new WindowPool(WINDOW_WRITES_MAX, WINDOW_LENGTH_MAX, LARGE_WINDOW_WRITES_MAX, LARGE_WINDOW_LENGTH_MAX);
         callerSleep.use(source.newResponseWait());
         if (source.hasSequencer()) {
             connected.leaseCalls().link().engine().window(COMMAND_WINDOW);
