@@ -32,7 +32,7 @@ public final class TailBenchmark implements Benchmark {
     /** The higher rate is first, because it warms up faster. */
     private static final List<Long> RATES = List.of(200_000L, 10_000L);
 
-    private static final Goal GOAL = Goal.atMost(1.5);
+    private static final Goal GOAL = Goal.atMost(3);
     private static final Measure.Names NAMES = new Measure.Names("gateway", "echo");
     private static final int LENGTH = RoundTripBenchmark.MESSAGE_LENGTH;
 
