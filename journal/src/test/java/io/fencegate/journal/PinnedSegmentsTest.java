@@ -2,11 +2,14 @@ package io.fencegate.journal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.codecs.JournalLimits;
+import io.fencegate.journal.chain.ChainAudit;
+import io.fencegate.journal.chain.ChainReport;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.kept.KeptRecords;
 import io.fencegate.journal.queue.RecordAdapter;
@@ -58,6 +61,27 @@ class PinnedSegmentsTest {
     void close() {
         journal.close();
         assertNull(JournalVerifier.verify(path).violation());
+        assertInstanceOf(ChainReport.Same.class, verifyChain());
+    }
+
+    private ChainReport verifyChain() {
+        return ChainAudit.verify(
+                path, ChainAudit.hash(path, 1, Long.MAX_VALUE, false).orElseThrow(), false);
+    }
+
+    @Test
+    void theHashChainCoversARecordThatPinsItsSegment() throws IOException {
+        final long position = fixture.write(journal, LOG, TOKEN, 3, "pinned");
+        nextSegment();
+        retain();
+        assertEquals(List.of(), KeptFixture.list(path).items());
+
+        Forger.changeSurvivor(path, position);
+        assertEquals(
+                position,
+                assertInstanceOf(ChainReport.Differs.class, verifyChain()).positionFirst());
+        // The same change again undoes it.
+        Forger.changeSurvivor(path, position);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalAppender;
 import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.RaisedFence;
 import io.fencegate.journal.Refusal;
 import io.fencegate.journal.recovery.FenceState;
@@ -241,13 +242,23 @@ class AuditTest implements RecoveryHandler {
     @Test
     void provesThatHistoryWasNotRewritten() {
         final String hash = audit(0, "--hash").out().strip().substring("hash=".length());
-        assertTrue(hash.matches("1-5:[0-9a-f]{64}"), hash);
+        assertTrue(hash.matches("[0-9a-f]{16}:1-5:[0-9a-f]{64}"), hash);
         try (Journal journal = open()) {
             accept(journal, 3, "more");
         }
         assertTrue(audit(0, "--against", hash).out().startsWith("same: "));
         assertTrue(audit(4, "--against", hash.replace("1-5:", "1-6:")).err().contains("history was rewritten"));
         assertTrue(audit(4, "--against", hash.replace("1-5:", "1-50:")).err().contains("positionLast=7"));
+        assertTrue(audit(4, "--json", "--against", hash.replace("1-5:", "1-6:"))
+                .out()
+                .contains("\"from\":1,\"to\":6"));
+        assertTrue(
+                audit(4, "--against", "0".repeat(16) + hash.substring(16)).err().contains("another journal"));
+        final String ofEarlierRelease = JournalHash.of(directory, 1, 5, false).toString();
+        audit(0, "--against", ofEarlierRelease);
+        audit(4, "--against", ofEarlierRelease.replace("1-5:", "1-6:"));
+        audit(1, "--hash", "--from", "100");
+        audit(2, "--against", hash.replace("1-5:", "0-5:"));
         audit(2, "--against", "1-5");
         audit(2, "--against", hash, "--verify");
         audit(2, "--hash", "--verify");

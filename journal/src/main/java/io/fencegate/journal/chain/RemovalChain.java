@@ -27,13 +27,9 @@ public final class RemovalChain implements AutoCloseable {
 
     /** Begins a step at the current start of history. */
     public RemovalChain(final JournalDirectory directory) throws IOException {
-        // Retention must be able to free a full disk, even if survivors then cannot be verified.
-        this(directory, new KeptDirectory(directory).freeLength() / 2);
-    }
-
-    RemovalChain(final JournalDirectory directory, final long lengthMax) throws IOException {
         this.directory = directory;
-        this.lengthMax = lengthMax;
+        // Retention must be able to free a full disk, even if survivors then cannot be verified.
+        lengthMax = new KeptDirectory(directory).freeLength() / 2;
         try (RemovedNodes removed = RemovedNodes.open(directory)) {
             if (removed.count() == 0 && removed.file().count() > 0) {
                 LOGGER.warn(

@@ -1,5 +1,6 @@
 package io.fencegate.journal.retention;
 
+import io.fencegate.journal.chain.RemovalChain;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.HistorySummary;
@@ -241,14 +242,16 @@ public final class Removal implements AutoCloseable {
                 SurvivorBuffer buffer = new SurvivorBuffer(change);
                 TrimmedHistory before = TrimmedHistory.open(journal);
                 QueueRecordSource records = new QueueRecordSource(journal, journalId, false);
+                RemovalChain chain = new RemovalChain(journal);
                 SenderTable senders = SenderTable.read(journal);
                 FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
             final HistorySummary summary = HistorySummary.read(journal);
-            final StepReplay step = new StepReplay(before.checkpoint(), table, buffer, senders);
+            final StepReplay step = new StepReplay(before.checkpoint(), table, buffer, senders, chain);
             final Checkpoint start = HistoryBegin.advance(before, records, journalId, target, table, record -> {
                 summary.add(record, table);
                 return step.test(record);
             });
+            chain.sync();
             buffer.flush();
             final Path trimmed = prepare(start, table, senders, summary);
             return fenceLog.isNumbered()
@@ -267,6 +270,7 @@ public final class Removal implements AutoCloseable {
         try (KeptChange change = new KeptChange(directory, journalId, onStep);
                 TrimmedHistory before = TrimmedHistory.open(journal);
                 QueueRecordSource records = new QueueRecordSource(journal, journalId, false);
+                RemovalChain chain = new RemovalChain(journal);
                 SenderTable senders = SenderTable.read(journal);
                 FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
             final SegmentBounds bounds = new SegmentBounds(before.checkpoint());
@@ -275,12 +279,14 @@ public final class Removal implements AutoCloseable {
             final Checkpoint start = HistoryBegin.advance(before, records, journalId, target, table, record -> {
                 summary.add(record, table);
                 senders.add(record, false);
+                chain.add(record, survivors.isLast(record));
                 needsCopy.set(copy.placeOf(record, table) != null && survivors.isKept(record.handle()));
                 return !needsCopy.get() && !bounds.beginsSegment(record);
             });
             if (needsCopy.get()) {
                 return false;
             }
+            chain.sync();
             final Path trimmed = prepare(start, table, senders, summary);
             countIfCancelled(change.commitStart(start.position(), trimmed, list.positionCopied(), survivors::confirm));
             return true;
@@ -360,6 +366,7 @@ public final class Removal implements AutoCloseable {
         private final FenceLedger table;
         private final SurvivorBuffer buffer;
         private final SegmentBounds bounds;
+        private final RemovalChain chain;
         private final SenderTable senders;
         private final long sendersLengthBefore;
 
@@ -367,7 +374,9 @@ public final class Removal implements AutoCloseable {
                 final Checkpoint start,
                 final FenceLedger table,
                 final SurvivorBuffer buffer,
-                final SenderTable senders) {
+                final SenderTable senders,
+                final RemovalChain chain) {
+            this.chain = chain;
             this.senders = senders;
             sendersLengthBefore = senders.length();
             this.table = table;
@@ -382,6 +391,7 @@ public final class Removal implements AutoCloseable {
                 buffer.add(record, place.incarnation(), place.offset());
             }
             senders.add(record, place != null);
+            chain.add(record, place != null || survivors.isLast(record));
             return !bounds.beginsSegment(record) || hasRoomForSegment();
         }
 

@@ -5,6 +5,7 @@ import io.fencegate.journal.kept.Liveness;
 import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.RecordView;
 import java.util.BitSet;
 
 /**
@@ -66,6 +67,12 @@ final class Survivors implements Liveness {
     /** Returns a resource's state at the checkpoint, valid until the next call of any method. */
     FenceState read(final int handle) {
         return checkpoint.read(handle, resource);
+    }
+
+    /** Returns whether a record is its resource's last one at the checkpoint. */
+    boolean isLast(final RecordView record) {
+        final int handle = record.handle();
+        return handle >= 0 && handle < checkpoint.size() && read(handle).lastPosition() == record.position();
     }
 
     boolean isKept(final int handle) {

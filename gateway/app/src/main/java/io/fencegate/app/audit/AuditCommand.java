@@ -8,14 +8,12 @@ import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.journal.JournalBackup;
-import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,12 +32,12 @@ import picocli.CommandLine.Option;
             "  $ fencegate audit ~/.local/state/fencegate --verify",
             "  intact: checksums, positions, token order and sequences verified:"
                     + " records=4 generations=1 resources=1 fencesRaised=1 ...",
-            "  $ fencegate audit ~/.local/state/fencegate --hash",
-            "  hash=1-4:5f2c...",
+            "  $ fencegate audit ~/.local/state/fencegate --against 5f0c3a9e1b7d2c48:1-4:9b1c...",
+            "  same: the records match the hash: ...",
             "",
-            "Exit codes: 0 success; 1 the answer has a gap, or retention removed the hashed records;"
+            "Exit codes: 0 success; 1 the answer has a gap, or retention prevents the check against a checkpoint;"
                     + " 2 invalid usage, or no journal; 4 the journal is damaged, violates a fencing rule or does"
-                    + " not match the hash."
+                    + " not match the checkpoint."
         })
 public final class AuditCommand extends JournalDirectoryCommand {
     @Option(
@@ -86,17 +84,8 @@ public final class AuditCommand extends JournalDirectoryCommand {
     @Option(names = "--follow", description = "Keep printing new records until Ctrl-C or --to.")
     private boolean follow;
 
-    @Option(
-            names = "--against",
-            paramLabel = "HASH",
-            description = "Check that the records covered by HASH, printed earlier by --hash, are unchanged."
-                    + " Verifies nothing else.")
-    private String against;
-
-    @Option(
-            names = "--hash",
-            description = "Print a hash of all records from --from to --to, for a later check with --against.")
-    private boolean hash;
+    @Mixin
+    private ProofOptions proof;
 
     @Option(
             names = "--copy",
@@ -126,7 +115,7 @@ public final class AuditCommand extends JournalDirectoryCommand {
             throw new CommandException(ExitCode.USAGE, "--payloads prints JSON lines; leave out --format csv");
         }
         format = json() || payloads ? RowFormat.JSON : format;
-        if ((against != null || hash) && (verify || hasFilter() || follow)) {
+        if (proof.isGiven() && (verify || hasFilter() || follow)) {
             // A hash covers a fixed, unfiltered range of records, and proves nothing about later ones.
             throw new CommandException(
                     ExitCode.USAGE,
@@ -134,7 +123,7 @@ public final class AuditCommand extends JournalDirectoryCommand {
                             + " --payloads or --follow; run separate commands");
         }
         times.parse();
-        if (times.isGiven() && (against != null || hash) || times.hasEnd() && follow) {
+        if (times.isGiven() && proof.isGiven() || times.hasEnd() && follow) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "a hash cannot be limited by time, and --follow not by --until; use --from and --to");
@@ -149,11 +138,8 @@ public final class AuditCommand extends JournalDirectoryCommand {
         final BackupChoice choice = BackupChoice.of(directory, terminal());
         final Path journal = choice.journal();
         final boolean isDamagedBackup = !verify && choice.warnIfDamaged(terminal());
-        if (against != null) {
-            return compare(journal).code();
-        }
-        if (hash) {
-            printHash(hashOf(journal, from, last()));
+        if (proof.isGiven()) {
+            proof.run(terminal(), journal, from, last(), copy, format == RowFormat.JSON);
             return ExitCode.DONE.code();
         }
         final boolean hasRows = !verify || hasFilter() || from > 1 || to != null || times.isGiven();
@@ -177,56 +163,6 @@ public final class AuditCommand extends JournalDirectoryCommand {
         return new FileQuery(journal, selection, rows, progress, copy, follow).run(isDamagedBackup);
     }
 
-    private JournalHash hashOf(final Path journal, final long first, final long last) {
-        return withProgress("reading the journal: dir=" + journal, () -> JournalHash.of(journal, first, last, copy));
-    }
-
-    private <T> T withProgress(final String message, final Supplier<T> work) {
-        final Progress progress = Progress.start(terminal(), message);
-        try {
-            return work.get();
-        } finally {
-            progress.close();
-        }
-    }
-
-    private void printHash(final JournalHash result) {
-        terminal()
-                .print(
-                        format == RowFormat.JSON
-                                ? Json.text(Json.object().put("hash", result.toString()))
-                                : "hash=" + result);
-    }
-
-    private ExitCode compare(final Path journal) {
-        final JournalHash expected;
-        try {
-            expected = JournalHash.parse(against);
-        } catch (final IllegalArgumentException invalid) {
-            throw new CommandException(ExitCode.USAGE, "--against: " + invalid.getMessage());
-        }
-        final JournalHash actual = hashOf(journal, expected.positionFirst(), expected.positionLast());
-        if (actual.equals(expected)) {
-            terminal()
-                    .print(
-                            format == RowFormat.JSON
-                                    ? Json.text(Json.object().put("same", true).put("hash", actual.toString()))
-                                    : "same: the records match the hash: hash=" + actual);
-            return ExitCode.DONE;
-        }
-        if (actual.positionFirst() > expected.positionFirst()) {
-            throw new CommandException(
-                    ExitCode.REFUSED,
-                    "TRIMMED: retention removed records that the hash covers: positionFirst=" + actual.positionFirst());
-        }
-        throw new CommandException(
-                ExitCode.VIOLATION,
-                actual.positionLast() < expected.positionLast()
-                        ? "history was rewritten: the journal ends before the last hashed position:" + " positionLast="
-                                + actual.positionLast()
-                        : "history was rewritten: the records do not match the hash: hash=" + actual);
-    }
-
     private ExitCode printReport(final Path journal) {
         final boolean isBackup;
         try {
@@ -237,9 +173,10 @@ public final class AuditCommand extends JournalDirectoryCommand {
         } catch (final JournalCorruptException broken) {
             throw new CommandException(ExitCode.VIOLATION, broken.reason() + ": file=" + broken.file());
         }
-        final JournalReport report = withProgress(
-                "verifying the journal: dir=" + journal,
-                () -> copy && !isBackup ? JournalVerifier.verifyCopy(journal) : JournalVerifier.verify(journal));
+        final JournalReport report;
+        try (Progress _ = Progress.start(terminal(), "verifying the journal: dir=" + journal)) {
+            report = copy && !isBackup ? JournalVerifier.verifyCopy(journal) : JournalVerifier.verify(journal);
+        }
         if (format == RowFormat.JSON) {
             terminal().print(Json.text(AuditReport.json(report)));
         } else {

@@ -2,6 +2,7 @@ package io.fencegate.replica.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,6 +17,10 @@ import io.fencegate.journal.JournalConfig;
 import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalRetention;
 import io.fencegate.journal.JournalVerifier;
+import io.fencegate.journal.chain.ChainAudit;
+import io.fencegate.journal.chain.ChainCheckpoint;
+import io.fencegate.journal.chain.ChainReport;
+import io.fencegate.journal.chain.JournalChain;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.kept.KeptRecords;
 import io.fencegate.journal.queue.SegmentLength;
@@ -33,7 +38,9 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -81,6 +88,66 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
                     new SegmentLength().of(source.resolve(copy.relativize(last))),
                     Files.size(last),
                     "the last segment ends with its terminator");
+        }
+    }
+
+    @Test
+    void aCopyContinuesTheDonorsHashChain(@TempDir final Path directory) throws IOException {
+        final Path source = directory.resolve("journal");
+        final Path copy = Files.createDirectory(directory.resolve("copy"));
+        final InetSocketAddress address = new InetSocketAddress("localhost", PortFinder.inARow("localhost", 1));
+        try (Journal journal = Journal.open(new JournalConfig(source, 1 << 20, 0, 64 << 10), this);
+                JournalServer server = new JournalServer(address, SEALED, new MemberJournalFiles(source), CLUSTER_ID);
+                JournalReceiver receiver = new JournalReceiver(SEALED)) {
+            fillSegments(journal);
+            final Optional<ChainCheckpoint> checkpoint =
+                    new JournalChain(source, journal.journalId()).extend(journal.sync(), _ -> true);
+            JournalCheckpoint.write(source, 0);
+            new JournalRetention(source).keepFrom(30, Long.MAX_VALUE);
+            server.offer(new RetainingDonor(journal, source), Partition.WHOLE, this);
+            receiver.connect(address, CLUSTER_ID);
+            receiver.copyTo(copy);
+
+            assertTrue(JournalVerifier.verify(copy).positionFirst() > 1);
+            assertInstanceOf(ChainReport.Same.class, ChainAudit.verify(copy, checkpoint.orElseThrow(), false));
+            assertEquals(checkpoint, new JournalChain(copy, journal.journalId()).extend(journal.position(), _ -> true));
+        }
+    }
+
+    @Test
+    void aReleaseWithoutTheHashChainIsSentNoFileOfIt(@TempDir final Path directory) throws IOException {
+        final InetSocketAddress address = new InetSocketAddress("localhost", PortFinder.inARow("localhost", 1));
+        try (Journal journal = Journal.open(new JournalConfig(directory, 1 << 20, 0, 64 << 10), this);
+                JournalServer server =
+                        new JournalServer(address, SEALED, new MemberJournalFiles(directory), CLUSTER_ID);
+                Link link = new Link(SEALED)) {
+            fillSegments(journal);
+            new JournalChain(directory, journal.journalId()).extend(journal.sync(), _ -> true);
+            server.offer(new ChangingDonor(journal), Partition.WHOLE, this);
+            link.connect(address, Transfer.PURPOSE, Transfer.READ_TIMEOUT_MS, Transfer.READ_TIMEOUT_MS);
+            link.out().writeInt(Transfer.MAGIC);
+            link.out().writeLong(CLUSTER_ID);
+            link.out().writeBoolean(true);
+            link.out().flush();
+            link.in().skipNBytes(Long.BYTES + 1);
+
+            final List<String> names = new ArrayList<>();
+            for (String name = link.in().readUTF();
+                    !name.isEmpty();
+                    name = link.in().readUTF()) {
+                names.add(name);
+                link.in().readLong();
+                link.out().writeLong(Transfer.NO_FILE);
+                link.out().flush();
+                assertTrue(link.in().readBoolean());
+                for (int count = link.in().readInt();
+                        count > 0;
+                        count = link.in().readInt()) {
+                    link.in().skipNBytes(count);
+                }
+            }
+            assertTrue(names.contains("writer.origin"), names::toString);
+            assertTrue(names.stream().noneMatch(name -> name.startsWith("chain")), names::toString);
         }
     }
 
