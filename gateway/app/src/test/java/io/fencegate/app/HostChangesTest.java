@@ -260,7 +260,7 @@ class HostChangesTest extends HostFixture {
     }
 
     private ControlClient controlClient() {
-        return new ControlClient(new SealKeyFile(Path.of(secret)).live(), "");
+        return ControlClient.ofCommand(new SealKeyFile(Path.of(secret)), "");
     }
 
     private void showAtStart(final ControlClient client, final int host, final HostList shown) {

@@ -93,7 +93,8 @@ class ServerTest {
         start("server", 1).awaitErr("member0=EMPTY member2=");
         final String shared = secret;
         secret = directory.resolve("other").toString();
-        assertEquals(0, InProcess.run("server", "secret", secret).exitCode());
+        Files.copy(Path.of(shared), Path.of(secret), StandardCopyOption.COPY_ATTRIBUTES);
+        assertEquals(0, InProcess.run("credentials", secret, "add", "other").exitCode());
         start("server", 2).awaitErr("another host has a different secret file");
         secret = shared;
         assertEquals(2, processes.get(processes.size() - 1).awaitExit());

@@ -59,7 +59,7 @@ public final class EmbeddedDeployment implements AutoCloseable {
             final Plan common = EmbeddedSettings.plan(directory, issuer, nodeCount, gatewayCount);
             plan = withLogins(gatewayCount == 1 ? withUdp(common) : common, credentials);
             final Host host = new Host(plan, List.of(), components);
-            run(() -> host.start(Optional.empty()));
+            run(() -> host.start(Optional.empty(), () -> new byte[0]));
             servers = host.servers();
             endpoints = LocalEndpoints.read(directory);
         } catch (final RuntimeException | Error failure) {

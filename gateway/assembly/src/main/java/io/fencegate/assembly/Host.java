@@ -17,6 +17,7 @@ import io.fencegate.transport.driver.DriverSealing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The one way to start: {@code up}, {@code server}, the separate roles and the test kit are {@link Preset}s of this
@@ -49,10 +50,11 @@ public final class Host {
      * Starts the parts, and returns once they are ready.
      *
      * @param proxy present if the plan runs one, whose module is no dependency of this one
+     * @param report returns the status report of this process, which the other hosts of a cluster check
      * @return the client settings that reach the host
      * @throws AssemblyException if a part cannot start, or {@code StartRules} refuse the directory
      */
-    public ServerEndpoints start(final Optional<HostProxy> proxy) {
+    public ServerEndpoints start(final Optional<HostProxy> proxy, final Supplier<byte[]> report) {
         // 1. Validate the cores, and lock the data directory. Separate roles share one, and lock their own files.
         final Optional<Pinning> pinning = Pinning.of(plan);
         if (plan.preset() == Preset.UP || plan.preset() == Preset.SERVER) {
@@ -61,7 +63,7 @@ public final class Host {
         // 2. Start the media driver, the sequencer and the gateways.
         final ServerEndpoints endpoints;
         if (cluster != null) {
-            endpoints = cluster.start(pinning, proxy);
+            endpoints = cluster.start(pinning, proxy, report);
         } else {
             servers = new Servers(plan, Servers.Epoch.FIXED, pinning, components);
             endpoints = servers.start();

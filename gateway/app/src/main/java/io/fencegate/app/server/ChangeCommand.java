@@ -13,7 +13,6 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.control.ControlClient;
 import io.fencegate.assembly.control.HostList;
 import io.fencegate.assembly.secret.SealKeyFile;
-import io.fencegate.core.grant.SealKey;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -68,12 +67,11 @@ abstract class ChangeCommand implements Callable<Integer> {
     }
 
     private int execute(final Configuration configuration) {
-        final List<SealKey> keys = SealKeyFile.configured(configuration)
+        final SealKeyFile file = SealKeyFile.configured(configuration)
                 .orElseThrow(() -> new ConfigurationException(
-                        "pass --secret with the cluster's secret file, or a host's --config"))
-                .live();
+                        "pass --secret with the cluster's secret file, or a host's --config"));
         final HostList list = change(
-                new ControlClient(keys, ClusterSecret.fingerprint(configuration)),
+                ControlClient.ofCommand(file, ClusterSecret.fingerprint(configuration)),
                 configuration.get(Settings.CLUSTER_MEMBERS),
                 terminal::printNotice);
         terminal.print(

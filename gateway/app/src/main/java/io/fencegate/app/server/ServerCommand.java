@@ -200,7 +200,7 @@ public abstract class ServerCommand implements Callable<Integer> {
                     notice -> ServerLog.writeLater(Level.WARN, notice));
             final ServerEndpoints endpoints = disks.start(() -> {
                 try (Progress _ = Progress.start(terminal, role + " is still starting")) {
-                    return host.start(proxy);
+                    return host.start(proxy, status::report);
                 }
             });
             onStarted(plan);

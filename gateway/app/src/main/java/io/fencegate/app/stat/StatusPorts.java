@@ -145,7 +145,8 @@ public final class StatusPorts implements AutoCloseable {
                 .orElse(withoutUdp);
     }
 
-    private synchronized byte[] report() {
+    /** Returns the report, which the caller must not change. Any thread. */
+    public synchronized byte[] report() {
         if (report == null || System.nanoTime() - reportedNs > REUSE_NS) {
             final Map<String, String> process = new HashMap<>(Map.of(
                     "version",
@@ -199,7 +200,7 @@ public final class StatusPorts implements AutoCloseable {
         return configuredKeys.or(() -> Optional.of(own).filter(SealKeyFile::exists));
     }
 
-    /** Only {@code up}, which runs both roles, uses the data directory's key file without being told to. */
+    /** Only {@code up}, which runs both roles, uses the data directory's key file by default. */
     private Optional<SealKeyFile> acceptedKeyFile() {
         return runsAllRoles ? keyFile() : configuredKeys;
     }

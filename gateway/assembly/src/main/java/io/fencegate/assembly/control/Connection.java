@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * One connection to a control port, which carries one request. Its {@link Link} shows that both sides have a seal key,
- * so clients cannot change a cluster, and hosts ignore an unrelated cluster at a reused address.
+ * so clients cannot change a cluster, and hosts ignore an unrelated cluster at a reused address. For a change, it also
+ * shows that they share a secret of the operator.
  *
  * <pre>
  *   caller   the request's name, and its {@link Message}
@@ -36,8 +37,14 @@ final class Connection {
     /** A host's control port is this far above its first port. */
     static final int PORT_OFFSET = 2;
 
-    /** The purpose of the link's keys. */
+    /** The purpose of the link's keys for a request that changes nothing. */
     static final String PURPOSE = "control";
+
+    /** The same for all other requests. */
+    static final String CHANGE_PURPOSE = "change";
+
+    /** The purpose of a link without a request, on which the host sends a {@link Message} with its status report. */
+    static final String REPORT_PURPOSE = "report";
 
     /** The field of a response that reports a failure, and the one with its kind. */
     static final String ERROR = "error";
@@ -77,6 +84,10 @@ final class Connection {
             throw new WrongKeyException();
         }
         return connection;
+    }
+
+    static String purposeOf(final Request request) {
+        return request == Request.STATE || request == Request.FINAL_STATES ? PURPOSE : CHANGE_PURPOSE;
     }
 
     static String wireNameOf(final FailureKind kind) {

@@ -2,6 +2,7 @@ package io.fencegate.assembly.control;
 
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.assembly.secret.StoredSealing;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.core.grant.SealKey;
@@ -42,19 +43,26 @@ public final class ControlClient {
     }
 
     /**
-     * Creates a command's client, which also reaches hosts of 0.5.0. Those prove a key too, and no sealed host gives
-     * that kind of proof.
+     * Creates a client with the given keys.
      *
      * @param secretFile the fingerprint of the file that has the keys, or empty if that is a key file
      */
-    public ControlClient(final List<SealKey> live, final String secretFile) {
-        this(() -> live, StoredSealing.fixed(live, Sealing.State.PENDING), secretFile);
-    }
-
-    private ControlClient(final SealKey.Source keys, final Sealing sealing, final String secretFile) {
+    public ControlClient(final SealKey.Source keys, final Sealing sealing, final String secretFile) {
         this.keys = keys;
         this.sealing = sealing;
         this.secretFile = secretFile;
+    }
+
+    /**
+     * Creates a command's client, which also reaches hosts of 0.5.0. Those prove a key too, and no sealed host gives
+     * that kind of proof.
+     *
+     * @param secretFile the fingerprint of the file, or empty if it is a key file
+     */
+    public static ControlClient ofCommand(final SealKeyFile file, final String secretFile) {
+        final List<SealKey> live = file.live();
+        return new ControlClient(
+                () -> live, new ControlSealing(StoredSealing.fixed(live, Sealing.State.PENDING), file), secretFile);
     }
 
     /** Returns false if the caller is a command whose secret file differs from a host's. */
@@ -74,7 +82,7 @@ public final class ControlClient {
         try (Link link = new Link(sealing)) {
             link.connect(
                     InetSocketAddress.createUnresolved(first.host(), port),
-                    Connection.PURPOSE,
+                    Connection.purposeOf(request),
                     CONNECT_TIMEOUT_MS,
                     SILENCE_MAX_MS);
             final Connection connection = Connection.of(link, keys, false);
@@ -88,7 +96,8 @@ public final class ControlClient {
         } catch (final WrongKeyException e) {
             throw new AssemblyException(
                     FailureKind.INVALID,
-                    host + " has a different secret file, or has retired the keys of this one; check --secret");
+                    host + " has a different secret file, or has retired the keys or the operator's secret of this"
+                            + " one; check --secret");
         } catch (final IOException e) {
             throw new AssemblyException(
                     FailureKind.UNREACHABLE,

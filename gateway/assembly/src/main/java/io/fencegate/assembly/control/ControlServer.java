@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /** A host's control port. Each connection has a thread of its own, and so has the work on its request. */
@@ -25,6 +26,7 @@ public final class ControlServer implements AutoCloseable {
 
     private final SealKey.Source keys;
     private final BiFunction<Request, Message, Message> handler;
+    private final Supplier<byte[]> report;
     private LinkServer server;
 
     /**
@@ -33,6 +35,7 @@ public final class ControlServer implements AutoCloseable {
      * @param firstPort the host's, as in its address
      * @param keys the live ones
      * @param handler may block; the message of its {@link AssemblyException} follows the host's name
+     * @param report returns the host's status report
      */
     public ControlServer(
             final String bindHost,
@@ -40,19 +43,21 @@ public final class ControlServer implements AutoCloseable {
             final SealKey.Source keys,
             final Sealing sealing,
             final BiFunction<Request, Message, Message> handler,
+            final Supplier<byte[]> report,
             final AssemblyListener listener) {
         this.keys = keys;
         this.handler = handler;
+        this.report = report;
         final int port = firstPort + Connection.PORT_OFFSET;
         try {
             server = new LinkServer(
                     InetSocketAddress.createUnresolved(bindHost, port),
                     THREAD_NAME,
                     sealing,
-                    Set.of(Connection.PURPOSE),
+                    Set.of(Connection.PURPOSE, Connection.CHANGE_PURPOSE, Connection.REPORT_PURPOSE),
                     this::serve);
         } catch (final IOException unusable) {
-            listener.onBackgroundEvent(Event.warning("server resize and server replace cannot reach this host: tcp="
+            listener.onBackgroundEvent(Event.warning("server resize and server replace cannot reach this host, and other hosts cannot check it: tcp="
                     + bindHost + ":" + port + " reason=" + unusable.getMessage()));
         }
     }
@@ -64,13 +69,17 @@ public final class ControlServer implements AutoCloseable {
 
     private void serve(final Link link) throws IOException {
         try {
+            if (link.purpose().equals(Connection.REPORT_PURPOSE)) {
+                Message.EMPTY.with(report.get()).write(link.out());
+                return;
+            }
             final Connection connection = Connection.of(link, keys, true);
             final String request = connection.in.readUTF();
             final Message message = Message.read(connection.in);
             respond(
                     connection,
                     CompletableFuture.supplyAsync(
-                            () -> handle(request, message),
+                            () -> handle(link, request, message),
                             Thread.ofPlatform().name(THREAD_NAME).daemon()::start));
         } catch (final AssemblyException | ExecutionException | InterruptedException ended) {
             // The caller reports that it got no response, as when the secret file is being replaced.
@@ -92,9 +101,13 @@ public final class ControlServer implements AutoCloseable {
         }
     }
 
-    private Message handle(final String request, final Message message) {
+    private Message handle(final Link link, final String name, final Message message) {
         try {
-            return handler.apply(Request.valueOf(request), message);
+            final Request request = Request.valueOf(name);
+            if (link.isSealed() && !link.purpose().equals(Connection.purposeOf(request))) {
+                return failure(FailureKind.INVALID, "makes a change only for a caller with the operator's secret");
+            }
+            return handler.apply(request, message);
         } catch (final AssemblyException refused) {
             return failure(refused.kind(), refused.getMessage());
         } catch (final RuntimeException failed) {

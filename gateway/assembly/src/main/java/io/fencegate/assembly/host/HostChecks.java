@@ -4,19 +4,19 @@ import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.control.HostReports;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.init.HostBootstrap;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.registry.Site;
+import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.restore.OldHostCheck;
 import io.fencegate.client.connection.address.HostPort;
-import io.fencegate.client.connection.address.StatusQuery;
 import io.fencegate.client.connection.address.StatusReport;
 import java.io.File;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,18 +25,20 @@ import java.util.concurrent.CompletableFuture;
 
 /** Refuses to start a host whose directory, members or secret show a mistake in its set-up. Thread-safe. */
 final class HostChecks {
-    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
+    private static final String OTHER_SECRET = "another host has a different secret file";
+    private static final String COPY_ADVICE = "; copy one file to every host, and pass it as --secret";
 
     private HostChecks() {}
 
     /** Makes all checks, and has the one for a restored cluster repeated while the host runs. */
-    static void run(final HostSetup setup, final Components components) {
+    static void run(final HostSetup setup, final HostReports reports, final Components components) {
         final Configuration configuration = setup.configuration();
         final List<String> members = configuration.get(Settings.SEQUENCER_MEMBERS);
         final HostFiles files = new HostFiles(setup.directory());
         OldHostCheck.start(
                 new Site(configuration, setup.directory(), setup.plan().node()),
                 () -> files.slot().map(slot -> slot.list().members()).orElse(members),
+                reports,
                 components);
         if (!setup.listedHosts().isEmpty() && !setup.listedHosts().equals(members)) {
             final String reason = files.slot().isEmpty()
@@ -44,7 +46,7 @@ final class HostChecks {
                     : "the stored list takes the place of --members";
             setup.listener().onEvent(Event.notice(reason + ": members={}", String.join(",", members)));
         }
-        final List<StatusReport> others = askOthers(members, setup.node());
+        final List<StatusReport> others = askOthers(members, setup.node(), reports, setup.listener());
         if (files.slot().isEmpty()) {
             requireSameOrder(members, others);
             requireOwnData(setup.directory(), setup.node());
@@ -69,15 +71,22 @@ final class HostChecks {
     }
 
     /** Returns the reports of the other hosts that run. Of two that start together, at least one sees the other. */
-    private static List<StatusReport> askOthers(final List<String> members, final int node) {
+    static List<StatusReport> askOthers(
+            final List<String> members, final int node, final HostReports reports, final AssemblyListener listener) {
         final List<CompletableFuture<StatusReport>> queries = new ArrayList<>();
         for (int other = 0; other < members.size(); other++) {
+            final String host = members.get(other);
             if (other != node) {
-                queries.add(StatusQuery.start(HostPort.parse("member", members.get(other), 0), QUERY_TIMEOUT));
+                queries.add(reports.ask(HostPort.parse("member", host, 0)).exceptionally(failure -> {
+                    if (HostReports.isWrongKey(failure)) {
+                        listener.onBackgroundEvent(Event.warning(OTHER_SECRET + ": host=" + host + COPY_ADVICE));
+                    }
+                    return null;
+                }));
             }
         }
         return queries.stream()
-                .map(query -> query.exceptionally(down -> null).join())
+                .map(CompletableFuture::join)
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -105,8 +114,7 @@ final class HostChecks {
                 .filter(other -> !other.isEmpty())
                 .toList();
         if (!fingerprint.isEmpty() && !theirs.isEmpty() && !theirs.contains(fingerprint)) {
-            throw new ConfigurationException(
-                    "another host has a different secret file; copy one file to every host, and pass it as --secret");
+            throw new ConfigurationException(OTHER_SECRET + COPY_ADVICE);
         }
     }
 }

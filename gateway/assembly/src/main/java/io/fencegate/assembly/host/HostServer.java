@@ -4,12 +4,19 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.control.ControlClient;
+import io.fencegate.assembly.control.ControlSealing;
 import io.fencegate.assembly.control.ControlServer;
 import io.fencegate.assembly.control.HostList;
+import io.fencegate.assembly.control.HostReports;
+import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.control.HostState;
+import io.fencegate.assembly.control.Message;
+import io.fencegate.assembly.control.Request;
 import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.report.AssemblyException;
+import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.restore.FloorReport;
 import io.fencegate.assembly.role.OwnAddress;
 import io.fencegate.assembly.secret.SealKeyFile;
@@ -18,13 +25,13 @@ import io.fencegate.assembly.secret.StoredSealing.Role;
 import io.fencegate.assembly.threads.Pinning;
 import io.fencegate.client.connection.address.GatewayAddress;
 import io.fencegate.client.connection.address.HostPort;
-import io.fencegate.core.grant.SealKey;
 import io.fencegate.transport.link.Sealing;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Keeps the {@link Servers} of {@code fencegate server} in step with the cluster's host list, which is changed through
@@ -42,12 +49,15 @@ public final class HostServer {
 
     private final HostSetup setup;
     private final Components components;
-    private final SealKey.Source keys;
+    private final SealKeyFile keyFile;
     private final FloorReport floor;
     private final Optional<String> bindAddress;
-    private Sealing sealing;
     private ControlClient client;
     private volatile ClusterHost host;
+
+    /** Null unless the host takes part in changes. */
+    private volatile ControlHandler steps;
+
     private int secondsRemoved;
     private int secondsServed;
 
@@ -60,9 +70,9 @@ public final class HostServer {
         }
         this.components = components;
         setup = new HostSetup(plan, listedHosts, components.listener());
-        keys = SealKeyFile.configured(plan.configuration())
+        keyFile = SealKeyFile.configured(plan.configuration())
                 .orElseThrow(() -> new ConfigurationException("pass --secret with the cluster's secret file. For a new"
-                        + " cluster, create it once with: fencegate server secret FILE"))::live;
+                        + " cluster, create it once with: fencegate server secret FILE"));
         floor = new FloorReport(plan.directory());
         bindAddress = OwnAddress.awaitOfNode(plan.configuration(), Settings.SEQUENCER_MEMBERS, setup.node(), components)
                 .get(Settings.BIND_ADDRESS);
@@ -72,13 +82,15 @@ public final class HostServer {
      * Starts the servers, and waits until they are ready. That includes waiting to be added to the cluster.
      *
      * @param proxy is checked during that wait, so that a resize can refuse this host
+     * @param report returns the status report of this process
      * @return the client settings that reach the cluster
      */
-    public ServerEndpoints start(final Optional<Pinning> pinning, final Optional<HostProxy> proxy) {
+    public ServerEndpoints start(
+            final Optional<Pinning> pinning, final Optional<HostProxy> proxy, final Supplier<byte[]> report) {
         // 1. Compare this host with the others, and find its place.
-        HostChecks.run(setup, components);
-        sealing = StoredSealing.open(setup.configuration(), setup.directory(), Role.SEQUENCER);
-        client = new ControlClient(keys, sealing);
+        final Sealing sealing = StoredSealing.open(setup.configuration(), setup.directory(), Role.SEQUENCER);
+        openControlPort(new ControlSealing(sealing, keyFile), report);
+        HostChecks.run(setup, new HostReports(sealing), components);
         host = components.add(new ClusterHost(setup, pinning, proxy, components));
         requireMember();
         proxy.ifPresent(HostProxy::check);
@@ -126,6 +138,31 @@ public final class HostServer {
         return host.nodes().filter(HostNodes::isStarted).isPresent();
     }
 
+    /** It opens before the checks, so that of two hosts that start together, at least one sees the other. */
+    private void openControlPort(final Sealing sealing, final Supplier<byte[]> report) {
+        final HostSlot slot = new HostFiles(setup.directory()).slot().orElseGet(setup::givenSlot);
+        final HostPort own = HostPort.parse("member", slot.address(), 0);
+        client = new ControlClient(keyFile::live, sealing);
+        components.add(new ControlServer(
+                bindAddress.orElse(own.host()),
+                own.port(),
+                keyFile::live,
+                sealing,
+                this::handle,
+                report,
+                setup.listener()));
+    }
+
+    private Message handle(final Request request, final Message message) {
+        final ControlHandler current = steps;
+        if (current == null) {
+            throw new AssemblyException(
+                    FailureKind.UNREACHABLE,
+                    setup.canChange() ? "is starting or stopping" : "runs without cluster.members");
+        }
+        return current.handle(request, message);
+    }
+
     private void followChanges() {
         final ResizeFiles resize = new ResizeFiles(setup.directory());
         final ListFollower follower = new ListFollower(host, resize, client);
@@ -133,9 +170,8 @@ public final class HostServer {
                 new JournalCopy(resize, StoredSealing.open(setup.configuration(), setup.directory(), Role.GATEWAY));
         final ControlHandler handler =
                 components.add(new ControlHandler(host, follower, resize, new Preflight(setup, client), copy));
-        final HostPort own = HostPort.parse("member", host.slot().address(), 0);
-        components.add(new ControlServer(
-                bindAddress.orElse(own.host()), own.port(), keys, sealing, handler::handle, setup.listener()));
+        steps = handler;
+        components.<AutoCloseable>add(() -> steps = null);
         components
                 .add(new HostWatch(setup, host, follower, client, handler::idleNs))
                 .start();

@@ -7,6 +7,7 @@ import io.aeron.driver.MediaDriver;
 import io.fencegate.assembly.config.ClientSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.control.HostReports;
 import io.fencegate.assembly.driver.Drivers;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
@@ -133,6 +134,11 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
     @Override
     public void requireBoundSeals() {
         new BoundSealCheck().require(endpoints);
+    }
+
+    /** Like {@link #requireBoundSeals()}, for the nodes of a cluster's hosts. */
+    public void requireBoundSeals(final HostReports reports) {
+        new BoundSealCheck(reports::ask).require(endpoints);
     }
 
     /** Runs an action with the sequencer's client, and again if that gets no response. It throws as other calls do. */

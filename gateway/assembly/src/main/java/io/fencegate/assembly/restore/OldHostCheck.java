@@ -2,7 +2,7 @@ package io.fencegate.assembly.restore;
 
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.control.ControlClient;
+import io.fencegate.assembly.control.HostReports;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.registry.Site;
@@ -12,7 +12,6 @@ import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusQuery;
 import io.fencegate.client.connection.address.StatusReport;
-import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.journal.backup.RestoreRecord;
 import java.nio.file.Files;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -40,13 +40,15 @@ public final class OldHostCheck {
 
     private final Site site;
     private final Supplier<List<String>> hosts;
+    private final HostReports reports;
     private final FloorReport journal;
     private Map<String, CompletableFuture<StatusReport>> queries = Map.of();
     private long runs;
 
-    private OldHostCheck(final Site site, final Supplier<List<String>> hosts) {
+    private OldHostCheck(final Site site, final Supplier<List<String>> hosts, final HostReports reports) {
         this.site = site;
         this.hosts = hosts;
+        this.reports = reports;
         journal = new FloorReport(site.directory());
     }
 
@@ -55,14 +57,14 @@ public final class OldHostCheck {
      *
      * @throws AssemblyException INVALID if it must not run
      */
-    public static void start(final Site site, final Supplier<List<String>> hosts, final Components components) {
+    public static void start(final Site site, final Supplier<List<String>> hosts, final HostReports reports, final Components components) {
         DataDirectory.requireNoRestore(site.directory());
-        final OldHostCheck check = new OldHostCheck(site, hosts);
+        final OldHostCheck check = new OldHostCheck(site, hosts, reports);
         // A directory of that name is what the released way to restore may have left.
         if (Files.isRegularFile(site.directory().resolve(RestoreRecord.FILE_NAME))) {
             throw check.outdated("a new cluster was restored from this directory");
         }
-        reportsOf(ask(check.others())).forEach(check::checkAtStart);
+        reportsOf(ask(check.others(), reports::ask)).forEach(check::checkAtStart);
         components.addTask(check::poll);
     }
 
@@ -73,9 +75,10 @@ public final class OldHostCheck {
      */
     static void requireStopped(
             final Configuration configuration, final List<String> newHosts, final List<String> oldHosts) {
-        reportsOf(ask(Stream.concat(newHosts.stream(), oldHosts.stream())
-                        .distinct()
-                        .toList()))
+        final List<String> all =
+                Stream.concat(newHosts.stream(), oldHosts.stream()).distinct().toList();
+        // The old hosts may run 0.5.0, or have a key that was lost, so any report counts.
+        reportsOf(ask(all, host -> StatusQuery.start(host, TIMEOUT)))
                 .forEach((host, report) -> {
                     final boolean hasData = FloorReport.floorOf(report).isPresent()
                             || report.servers().stream().anyMatch(OldHostCheck::isReady);
@@ -112,31 +115,17 @@ public final class OldHostCheck {
         }
     }
 
-    /** The restored cluster may have been out of reach when this host started. */
+    /** The restored cluster may have been out of reach when this host started. Only a proven report stops a host. */
     private void poll() {
         if (++runs % INTERVAL == 0) {
-            final Map<String, StatusReport> reports = reportsOf(queries);
-            queries = ask(others());
-            reports.forEach((host, report) -> {
-                if (showsSuccessor(report) && provesKey(host)) {
+            final Map<String, StatusReport> received = reportsOf(queries);
+            queries = ask(others(), reports::askForProven);
+            received.forEach((host, report) -> {
+                if (showsSuccessor(report)) {
                     throw replacedBy(host, report);
                 }
             });
         }
-    }
-
-    /**
-     * Anyone at a host's address can send a report, which must not stop a cluster that serves. Only the hosts of
-     * {@code cluster.members} have a control port.
-     */
-    private boolean provesKey(final String host) {
-        final Configuration configuration = site.configuration();
-        if (configuration.get(Settings.CLUSTER_MEMBERS).isEmpty()) {
-            return true;
-        }
-        final List<SealKey> keys =
-                SealKeyFile.configured(configuration).orElseThrow().all();
-        return !new ControlClient(keys, "").statesOf(List.of(host)).isEmpty();
     }
 
     private boolean showsSuccessor(final StatusReport report) {
@@ -176,9 +165,10 @@ public final class OldHostCheck {
                 .anyMatch(key -> theirs.contains(HexFormat.of().toHexDigits(key.fingerprint())));
     }
 
-    private static Map<String, CompletableFuture<StatusReport>> ask(final List<String> addresses) {
+    private static Map<String, CompletableFuture<StatusReport>> ask(
+            final List<String> addresses, final Function<HostPort, CompletableFuture<StatusReport>> query) {
         final Map<String, CompletableFuture<StatusReport>> started = new LinkedHashMap<>();
-        addresses.forEach(host -> started.put(host, StatusQuery.start(HostPort.parse("host", host, 0), TIMEOUT)));
+        addresses.forEach(host -> started.put(host, query.apply(HostPort.parse("host", host, 0))));
         return started;
     }
 

@@ -1,6 +1,7 @@
 package io.fencegate.assembly.restore;
 
 import io.fencegate.assembly.config.ClientSettings;
+import io.fencegate.assembly.control.HostReports;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.registry.SequencerRegistry;
 import io.fencegate.assembly.registry.Site;
@@ -109,7 +110,7 @@ public final class RestoreRequest {
                 new SequencerRegistry(site.configuration(), SealKeyFile.configured(site.configuration()), listener)) {
             final JournalEntry known = registry.checkIn(CheckIn.look(own), WAIT).known();
             if (isAwaited) {
-                registry.requireBoundSeals();
+                registry.requireBoundSeals(HostReports.of(site.configuration(), site.directory()));
                 final RulesChange.Result rules = applyRules(registry, listener);
                 if (registry.change(new JournalChange(RegistryAction.ADOPT, own), WAIT)
                         .outcome()

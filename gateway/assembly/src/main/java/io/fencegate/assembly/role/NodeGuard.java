@@ -1,6 +1,8 @@
 package io.fencegate.assembly.role;
 
+import io.fencegate.assembly.control.HostReports;
 import io.fencegate.assembly.plan.Plan;
+import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
@@ -29,6 +31,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -119,7 +123,7 @@ public final class NodeGuard {
                 new NodeFacts(scope, found, () -> obstacle.get().isEmpty()))) {
             case START -> () -> {};
             case AWAIT_CREATION -> () -> awaitCreation(obstacle, components);
-            case AWAIT_MAJORITY -> () -> awaitMajority(members, plan.node().getAsInt(), cluster.role(), components);
+            case AWAIT_MAJORITY -> () -> awaitMajority(plan, members, cluster.role(), components);
             case REFUSE_ROLLED_BACK -> throw lost(storedProof());
             case REFUSE_COPY -> throw new AssemblyException(FailureKind.INVALID, copyText(copies(), ""));
             case REFUSE_NOT_CREATED ->
@@ -140,13 +144,18 @@ public final class NodeGuard {
     }
 
     private void awaitMajority(
-            final List<MemberAddress> members, final int node, final String role, final Components components) {
+            final Plan plan, final List<MemberAddress> members, final String role, final Components components) {
+        final int node = plan.node().getAsInt();
+        // Separate roles have no control port.
+        final Function<HostPort, CompletableFuture<StatusReport>> query = plan.preset() == Preset.SERVER
+                ? HostReports.of(plan.configuration(), plan.directory())::ask
+                : other -> StatusQuery.start(other, QUERY_TIMEOUT);
         components
                 .listener()
                 .onBackgroundEvent(Event.warning(copyText(nodes, " It starts once a majority serves without it.")));
         while (!copies().isEmpty()
                 && IntStream.range(0, members.size())
-                        .noneMatch(other -> other != node && isReady(members.get(other), role))) {
+                        .noneMatch(other -> other != node && isReady(members.get(other), role, query))) {
             components.pause(PEER_INTERVAL);
         }
     }
@@ -259,8 +268,11 @@ public final class NodeGuard {
                 + textOf(copies.stream().map(NodeGuard::originFile).toList()) + ". Otherwise " + remedy;
     }
 
-    private static boolean isReady(final MemberAddress member, final String role) {
-        return StatusQuery.start(HostPort.parse("member", member.endpoint(member.ingressPort()), 0), QUERY_TIMEOUT)
+    private static boolean isReady(
+            final MemberAddress member,
+            final String role,
+            final Function<HostPort, CompletableFuture<StatusReport>> query) {
+        return query.apply(HostPort.parse("member", member.endpoint(member.ingressPort()), 0))
                 .thenApply(StatusReport::servers)
                 .exceptionally(down -> List.of())
                 .join()

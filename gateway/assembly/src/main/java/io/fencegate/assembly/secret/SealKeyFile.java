@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +29,9 @@ import java.util.stream.Stream;
  */
 public final class SealKeyFile {
     private static final String RETIRED = "retired";
+
+    /** A verifier ends with one of these, or with two during a rotation. */
+    private static final Pattern STORED_KEY = Pattern.compile("\\$(\\p{XDigit}{64})");
 
     private final Path path;
     private final ReloadedFile file;
@@ -174,6 +178,28 @@ public final class SealKeyFile {
                         entries.stream().filter(Entry::isRetired),
                         entries.stream().filter(entry -> !entry.isRetired))
                 .map(Entry::key)
+                .toList();
+    }
+
+    /**
+     * Reads the stored key of each current secret of the operator, in hexadecimal. A key file has no operator, and
+     * gives one empty string.
+     *
+     * @throws AssemblyException INVALID as for {@link #live}
+     */
+    public List<String> operatorKeys() {
+        final List<String> lines = lines();
+        parse(lines);
+        final String text = ClusterSecret.KEY.whole(String.join("\n", lines));
+        if (!ClusterSecret.is(text)) {
+            return List.of("");
+        }
+        return ClusterSecret.PRINCIPAL
+                .of(text)
+                .lines()
+                .filter(line -> line.startsWith(ClusterSecret.OPERATOR + ":"))
+                .flatMap(line -> STORED_KEY.matcher(line).results())
+                .map(key -> key.group(1))
                 .toList();
     }
 

@@ -41,7 +41,7 @@ final class ChangeRefusalsTest {
 
     private final int port = PortFinder.inARow("127.0.0.1", 4 * PORTS_APART);
     private final List<ControlServer> servers = new ArrayList<>();
-    private final ControlClient client = new ControlClient(KEYS, SECRET_FILE);
+    private final ControlClient client = clientWith(SECRET_FILE);
 
     @AfterEach
     void close() {
@@ -101,7 +101,7 @@ final class ChangeRefusalsTest {
         startReady(0, hosts(0, 1, 2), ProxyState.NONE);
         startReady(1, hosts(0, 1, 2), ProxyState.NONE);
         startEmpty(3, ProxyState.NONE);
-        final ControlClient outdated = new ControlClient(KEYS, "earlier");
+        final ControlClient outdated = clientWith("earlier");
 
         assertFails("differs from every host's", () -> new Resize(outdated, step -> {}).run(hosts(0), hosts(0)));
         assertFails(
@@ -197,7 +197,12 @@ final class ChangeRefusalsTest {
                 () -> KEYS,
                 StoredSealing.fixed(KEYS, Sealing.State.SEALED),
                 (request, message) -> respond(request, state),
+                () -> new byte[0],
                 new RecordingListener()));
+    }
+
+    private static ControlClient clientWith(final String secretFile) {
+        return new ControlClient(() -> KEYS, StoredSealing.fixed(KEYS, Sealing.State.PENDING), secretFile);
     }
 
     private static Message respond(final Request request, final HostState state) {

@@ -37,6 +37,7 @@ final class ControlPortTest {
             SealKey.Source.of(OLD),
             StoredSealing.fixed(List.of(OLD), Sealing.State.SEALED),
             this::handle,
+            () -> new byte[0],
             new RecordingListener());
 
     @AfterEach
@@ -130,7 +131,7 @@ final class ControlPortTest {
         port = PortFinder.inARow("127.0.0.1", 3);
         host = "127.0.0.1:" + port;
         server = new ControlServer(
-                "127.0.0.1", port, SealKey.Source.of(OLD), sealing, this::handle, new RecordingListener());
+                "127.0.0.1", port, SealKey.Source.of(OLD), sealing, this::handle, () -> new byte[0], new RecordingListener());
     }
 
     private Message handle(final Request request, final Message message) {
@@ -142,6 +143,6 @@ final class ControlPortTest {
     }
 
     private static ControlClient clientWith(final SealKey... keys) {
-        return new ControlClient(List.of(keys), "");
+        return new ControlClient(() -> List.of(keys), StoredSealing.fixed(List.of(keys), Sealing.State.PENDING));
     }
 }
