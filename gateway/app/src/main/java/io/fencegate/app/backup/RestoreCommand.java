@@ -18,11 +18,13 @@ import io.fencegate.assembly.restore.Restore;
 import io.fencegate.assembly.restore.RestoreInfo;
 import io.fencegate.assembly.restore.RestoreTarget;
 import io.fencegate.assembly.restore.RulesChange;
+import io.fencegate.assembly.secret.RoleSealing;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.checkin.TokenFloors;
 import io.fencegate.journal.Floor;
 import io.fencegate.sequencer.bootstrap.LeaseSettings;
+import io.fencegate.transport.link.Sealing;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -103,6 +105,8 @@ public final class RestoreCommand extends ClientCommand {
                     + " never replace the real gateway. Needs no sequencer.")
     private boolean isDrill;
 
+    private Sealing sealing = Sealing.NONE;
+
     public RestoreCommand(final Terminal terminal) {
         this(terminal, false);
     }
@@ -135,7 +139,14 @@ public final class RestoreCommand extends ClientCommand {
     }
 
     @Override
+    protected Sealing sealing() {
+        return sealing;
+    }
+
+    @Override
     protected int run(final Configuration settings, final Path directory) {
+        // The directory counts as it is before the restore.
+        sealing = RoleSealing.ofCommand(settings, directory, settings.get(Settings.CLIENT_SEQUENCER_ENDPOINTS));
         final SurvivingSequencer sequencer =
                 new SurvivingSequencer(settings, directory, hasSequencer(), terminal(), this::withClient);
         final RulesRestore rules = new RulesRestore(sequencer, this::principal, terminal());

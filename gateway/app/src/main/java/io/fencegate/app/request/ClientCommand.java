@@ -32,6 +32,7 @@ import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.TicketException;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.LoginRefusal;
+import io.fencegate.transport.link.Sealing;
 import java.nio.file.AccessMode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,7 +126,7 @@ public abstract class ClientCommand extends PrintingCommand {
                 terminal(), proxies.map(url -> "waiting for " + url).orElseGet(this::waitingFor));
         try (MediaDriver driver = proxies.isPresent() || aeronDirectory.isPresent()
                         ? null
-                        : Drivers.launchEmbedded(configuration);
+                        : Drivers.launchEmbedded(configuration, sealing());
                 FencegateClient client = proxies.isPresent()
                         ? connectThrough(proxies.get())
                         : FencegateClient.connect(clientConfig(
@@ -145,6 +146,11 @@ public abstract class ClientCommand extends PrintingCommand {
         } finally {
             progress.close();
         }
+    }
+
+    /** Returns the sealing of the command's datagrams. A direct client has none. */
+    protected Sealing sealing() {
+        return Sealing.NONE;
     }
 
     /** Returns the command's own options that stand for settings, by the setting's name. */

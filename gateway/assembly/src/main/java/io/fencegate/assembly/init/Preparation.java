@@ -8,7 +8,6 @@ import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.FailureText;
-import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.FloorMissingException;
 import io.fencegate.journal.JournalInUseException;
@@ -86,8 +85,7 @@ public final class Preparation {
             final Duration wait,
             final Duration checkWait,
             final AssemblyListener listener) {
-        try (SequencerRegistry registry =
-                new SequencerRegistry(site.configuration(), SealKeyFile.configured(site.configuration()), listener)) {
+        try (SequencerRegistry registry = new SequencerRegistry(site, listener)) {
             final RegistryCheck check = new RegistryCheck(site, registry, checkWait, listener::onNotice);
             final Preparation preparation = new Preparation(site, registry, check, listener::onNotice);
             return replaces ? preparation.replace(floor, wait) : preparation.run(floor, wait);

@@ -9,6 +9,7 @@ import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.TokenText;
 import io.fencegate.assembly.role.StoppedSequencer;
+import io.fencegate.assembly.secret.RoleSealing;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.checkin.CheckInSession;
@@ -22,6 +23,7 @@ import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.Standing;
 import io.fencegate.journal.Floor;
+import io.fencegate.transport.link.Sealing;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -130,6 +132,10 @@ public final class NewFloor {
                 SequencerRegistry registry = new SequencerRegistry(
                         isLocal ? StoppedSequencer.launch(configuration, outer, components) : configuration,
                         keys,
+                        isLocal
+                                ? Sealing.NONE
+                                : RoleSealing.ofCommand(
+                                        configuration, directory, SequencerRegistry.endpointsOf(configuration)),
                         listener)) {
             final Floor floor = fetch(registry, WAIT, stored.get(0).partition(), stored, listener::onNotice);
             listener.onNotice("took a new token floor from the sequencer: floor=" + TokenText.of(floor.token()));

@@ -28,6 +28,7 @@ import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.RegistryPage;
 import io.fencegate.core.registry.Standing;
 import io.fencegate.transport.idle.WakeIdleStrategy;
+import io.fencegate.transport.link.Sealing;
 import io.fencegate.transport.wakeup.LocalDriver;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,11 +76,19 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
 
     /** Creates the registry of a command. */
     public SequencerRegistry(
-            final Configuration configuration, final Optional<SealKeyFile> keys, final AssemblyListener listener) {
+            final Configuration configuration,
+            final Optional<SealKeyFile> keys,
+            final Sealing sealing,
+            final AssemblyListener listener) {
+        this(configuration, keys, settings -> Drivers.launchEmbedded(settings, sealing), listener);
+    }
+
+    /** Creates the registry with which a site is prepared. */
+    public SequencerRegistry(final Site site, final AssemblyListener listener) {
         this(
-                configuration,
-                keys,
-                settings -> Drivers.launchEmbedded(settings, RoleSealing.ofRegistry(keys, endpointsOf(configuration))),
+                site.configuration(),
+                SealKeyFile.configured(site.configuration()),
+                RoleSealing.ofRegistry(site.configuration(), site.directory(), endpointsOf(site.configuration())),
                 listener);
     }
 

@@ -9,7 +9,6 @@ import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.FailureText;
-import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.codecs.internal.SyncedFile;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
@@ -106,8 +105,7 @@ public final class RestoreRequest {
      */
     public void complete(final boolean isAwaited, final AssemblyListener listener) {
         final JournalEntry own = site.entryOf(JournalIdentity.of(site.journal()));
-        try (SequencerRegistry registry =
-                new SequencerRegistry(site.configuration(), SealKeyFile.configured(site.configuration()), listener)) {
+        try (SequencerRegistry registry = new SequencerRegistry(site, listener)) {
             final JournalEntry known = registry.checkIn(CheckIn.look(own), WAIT).known();
             if (isAwaited) {
                 registry.requireBoundSeals(HostReports.of(site.configuration(), site.directory()));

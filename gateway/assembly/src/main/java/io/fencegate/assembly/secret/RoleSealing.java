@@ -7,6 +7,7 @@ import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.plan.Preset;
 import io.fencegate.transport.link.Sealing;
 import io.fencegate.transport.link.Sealing.State;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -58,9 +59,24 @@ public final class RoleSealing {
                 : StoredSealing.open(plan.configuration(), keys, plan.directory(), StoredSealing.Role.CHECK_INS);
     }
 
-    /** Returns the sealing of the registry calls of a command or a start, which must also reach a sequencer of 0.5.0. */
-    public static Sealing ofRegistry(final Optional<SealKeyFile> keys, final String sequencer) {
-        return isLocal(sequencer) ? Sealing.NONE : of(keys.filter(SealKeyFile::exists), State.PENDING);
+    /**
+     * Returns the sealing of the registry calls of {@code init} or of a host's start. Call it before a journal is
+     * created, so that a new directory stays sealed.
+     */
+    public static Sealing ofRegistry(final Configuration configuration, final Path directory, final String sequencer) {
+        final Optional<SealKeyFile> keys = existingKeys(configuration);
+        return keys.isEmpty() || isLocal(sequencer)
+                ? Sealing.NONE
+                : StoredSealing.open(configuration, keys, directory, StoredSealing.callerIn(directory));
+    }
+
+    /** Like {@link #ofRegistry}, for a command that restores or moves journals. It changes nothing in the directory. */
+    public static Sealing ofCommand(final Configuration configuration, final Path directory, final String sequencer) {
+        return isLocal(sequencer)
+                ? Sealing.NONE
+                : of(
+                        existingKeys(configuration),
+                        StoredSealing.stateOf(configuration, directory, StoredSealing.callerIn(directory)));
     }
 
     /** Returns the sealing of a single gateway's driver, which serves both proxies and direct clients. */

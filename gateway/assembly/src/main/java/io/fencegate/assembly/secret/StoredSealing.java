@@ -118,6 +118,15 @@ public final class StoredSealing implements Sealing {
                 : State.PENDING;
     }
 
+    /** Returns the role whose state governs a directory's calls of the sequencer: its own node's, if it has one. */
+    static Role callerIn(final Path directory) {
+        final Role node = Role.SEQUENCER;
+        final boolean hasNode = hasRun(directory, node)
+                || Files.exists(directory.resolve(node.sealedMark()))
+                || Files.exists(directory.resolve(node.assumedMark()));
+        return hasNode && !Files.exists(directory.resolve(Role.CHECK_INS.sealedMark())) ? node : Role.CHECK_INS;
+    }
+
     /** Returns the sealing of a command, whose keys and state never change. */
     public static Sealing fixed(final List<SealKey> keys, final State state) {
         return Sealing.of(purpose -> LiveKeys.derive(keys, purpose), state);

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which directories start sealed, and that nothing unseals one. */
 final class StoredSealingTest {
+    private static final String REMOTE = "0=192.0.2.1:9000";
+
     private final Configuration keyless = Configuration.of(Settings.all(), List.of());
 
     @TempDir
@@ -106,6 +108,32 @@ final class StoredSealingTest {
     }
 
     @Test
+    void theCallsOfInitAndOfARestoreAreSealedForANewGateway() {
+        final Path data = directory.resolve("data");
+        assertEquals(State.HELD, RoleSealing.ofCommand(held, data, REMOTE).state());
+        assertTrue(RoleSealing.ofCommand(plain, data, REMOTE).isSealed());
+        assertFalse(Files.exists(data));
+
+        assertTrue(RoleSealing.ofRegistry(plain, data, REMOTE).isSealed());
+        DataDirectory.markJournal(data);
+
+        assertTrue(RoleSealing.ofRegistry(plain, data, REMOTE).isSealed());
+        assertTrue(checkInsOf(plain, data).isSealed());
+    }
+
+    @Test
+    void theCallsOfAnUpgradedGatewayAreSealedWithItsCheckIns() {
+        DataDirectory.markJournal(directory);
+        assertEquals(
+                State.PENDING, RoleSealing.ofRegistry(plain, directory, REMOTE).state());
+
+        checkInsOf(plain, directory).seal();
+
+        assertTrue(RoleSealing.ofRegistry(held, directory, REMOTE).isSealed());
+        assertTrue(RoleSealing.ofCommand(held, directory, REMOTE).isSealed());
+    }
+
+    @Test
     void onlyLiveKeysCountAndAnUnusableFileChangesNothing() throws IOException {
         final Sealing sealing = start(plain);
         final SealKeyFile file = new SealKeyFile(keyFile);
@@ -135,7 +163,7 @@ final class StoredSealingTest {
     }
 
     private static Sealing checkInsOf(final Configuration configuration, final Path data) {
-        return RoleSealing.ofCheckIns(Plan.of(Preset.GATEWAY, configuration, data), "0=192.0.2.1:9000");
+        return RoleSealing.ofCheckIns(Plan.of(Preset.GATEWAY, configuration, data), REMOTE);
     }
 
     private void createLog() throws IOException {

@@ -51,6 +51,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Media drivers that seal, on loopback sockets. */
 class SealedDriversTest {
+    private static final int ETHERNET_MTU = 1500;
+    private static final int IPV6_AND_UDP_HEADERS = 48;
     private static final int CONSENSUS = 108;
     private static final int INGRESS = 101;
     private static final int EGRESS = 102;
@@ -92,6 +94,7 @@ class SealedDriversTest {
         final int longest =
                 capture.stream().mapToInt(bytes -> bytes.length).max().orElseThrow();
         assertEquals(lengthMax, longest);
+        assertTrue(longest + IPV6_AND_UDP_HEADERS <= ETHERNET_MTU);
     }
 
     @Test
