@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +62,24 @@ class CredentialsTest {
         assertRefused("no such principal: name=bob", "credentials", file.toString(), "remove", "bob");
         assertEquals(0, run("credentials", file.toString(), "remove", "carol").exitCode());
         assertRefused("cannot remove the last principal", "credentials", file.toString(), "remove", "alice");
+    }
+
+    @Test
+    void aNameWhoseLinesWereDeletedByHandIsNotAddedWithoutTheSequencer() throws IOException {
+        final Path file = directory.resolve("secret");
+        run("server", "secret", file.toString(), "--client", directory.resolve("login").toString());
+        assertEquals(0, run("credentials", file.toString(), "add", "billing").exitCode());
+        Files.writeString(file, Files.readString(file).replaceAll(".*(billing|app).*\n", ""));
+        final String edited = Files.readString(file);
+
+        for (final String name : List.of("app", "billing")) {
+            final InProcess refused =
+                    run("credentials", file.toString(), "add", name, "--dir", directory.toString());
+            assertTrue(refused.exitCode() != 0 && refused.err().contains("rules must be deleted"), refused::toString);
+        }
+
+        assertEquals(edited, Files.readString(file));
+        assertEquals(0, run("credentials", file.toString(), "add", "other").exitCode());
     }
 
     @Test

@@ -175,7 +175,7 @@ class RightsTest {
 
         Files.writeString(secret, Files.readString(secret).replaceAll("principal shop:.*\n", ""));
         credentials("allow shop --prefix e/");
-        assertEquals(List.of("shop e/ acquire,watch"), rulesOf("shop"), "after a removal that left no mark");
+        assertEquals(List.of("shop e/ acquire,watch"), rulesOf("shop"), "after a removal by hand");
 
         credentials("remove shop");
         assertEquals(List.of(), rulesOf("shop"));

@@ -41,7 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
             "List, add or remove principals, or rotate their secrets.",
             "allow sets up an application in one step: it adds the principal if it is new, and gives it the rights"
                     + " acquire and watch on --prefix at the running sequencer. It can be repeated. add gives no rights.",
-            "remove also deletes the principal's access rules if it is told where the sequencer is, as with --config."
+            "remove also deletes the principal's access rules if an option such as --config names the sequencer."
                     + " Otherwise add or allow does that before the name is used again.",
             "Use the same file on every sequencer node (sequencer.credentials.file);"
                     + " gateways can use it too (gateway.credentials.file)."
@@ -195,7 +195,6 @@ public final class CredentialsCommand implements Callable<Integer> {
 
     /** A principal's rules are stored under its name, so a new one must not find those of an earlier one. */
     private boolean tryDropEarlierRules(final Principal principal) {
-        final RemovalMark mark = new RemovalMark(principal);
         if (!isMarked(principal)) {
             return sequencerOption().isEmpty() || rights.change(file, access -> dropEarlierRules(principal, access));
         }
@@ -203,8 +202,8 @@ public final class CredentialsCommand implements Callable<Integer> {
             return rights.change(file, access -> dropEarlierRules(principal, access));
         } catch (final CommandException failed) {
             terminal.printNotice("an earlier principal of this name was removed, and its access rules must be deleted"
-                    + " first; pass --config or --url. If there is no sequencer, delete the line '" + mark.line()
-                    + "' from " + file);
+                    + " first; pass --config or --url. If there is no sequencer, delete " + UsedNames.markOf(name)
+                    + " from the line '" + UsedNames.START + "' of " + file);
             throw failed;
         }
     }
@@ -218,7 +217,7 @@ public final class CredentialsCommand implements Callable<Integer> {
     }
 
     private boolean isMarked(final Principal principal) {
-        return Files.exists(file) && new RemovalMark(principal).isIn(PrivateFile.read(file));
+        return Files.exists(file) && UsedNames.has(PrivateFile.read(file), principal.name());
     }
 
     /** The rule comes first and the secret file last, so a run that fails leaves no principal without its login. */
@@ -390,7 +389,7 @@ public final class CredentialsCommand implements Callable<Integer> {
 
     private void write(final CredentialBook changed, final NewLogin login) {
         final String entries = changed.format(Files.exists(file) ? PrivateFile.read(file) : "");
-        final String text = ClusterSecret.PRINCIPAL.whole(new RemovalMark(login.principal()).removedFrom(entries));
+        final String text = ClusterSecret.PRINCIPAL.whole(UsedNames.with(entries, changed.names()));
         PrivateFile.replace(file, isOperatorOfSecret(login.principal()) ? withOperator(text, login) : text);
     }
 
@@ -451,12 +450,11 @@ public final class CredentialsCommand implements Callable<Integer> {
                             + " gateway.credentials.file");
         }
         // The file comes first, so that the login ends even if the sequencer does not respond.
-        final RemovalMark mark = new RemovalMark(principal);
-        replace(mark.addedTo(rest.format(PrivateFile.read(file))));
+        replace(UsedNames.with(rest.format(PrivateFile.read(file)), table.names()));
         printChanged("removed", principal);
         if (sequencerOption().isPresent()
                 && rights.change(file, access -> RightsRequest.dropRules(principal, access))) {
-            replace(mark.removedFrom(PrivateFile.read(file)));
+            replace(UsedNames.without(PrivateFile.read(file), principal.name()));
         }
     }
 

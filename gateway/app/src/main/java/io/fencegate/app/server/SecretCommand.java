@@ -84,6 +84,6 @@ public final class SecretCommand extends PrintingCommand {
                 .append(ClusterSecret.OPERATOR_LOGIN.line(operator.line()))
                 .append(ClusterSecret.KEY.line(SealKeyFile.randomDigits()));
         book.format("").lines().forEach(line -> text.append(ClusterSecret.PRINCIPAL.line(line)));
-        return text.toString();
+        return UsedNames.with(text.toString(), book.names());
     }
 }
