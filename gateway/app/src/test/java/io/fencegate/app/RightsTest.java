@@ -62,7 +62,8 @@ class RightsTest {
         assertNotAllowed(run("read b/1" + as("shop")));
         assertTrue(run("sequencer access allow app a/ read" + as("admin")).err().contains("feature level 8"));
         assertFalse(run("status" + gateway).out().contains("without a rule"));
-        succeed("credentials " + secret + " add reader --prefix a/");
+        succeed("credentials " + secret + " add reader --prefix a/ --client " + login("reader"));
+        succeed("credentials " + secret + " add never --client " + login("never"));
         Await.slowlyUntil(
                 () -> run("status" + gateway).out().contains("can no longer read or write"), () -> "status to warn");
         succeed("backup " + directory.resolve("data") + " " + backups + " --credentials " + secret);
@@ -71,8 +72,13 @@ class RightsTest {
 
         final Spawned raised = up("data", "");
         awaitSuccess(() -> write("shop", "a/2"));
+        assertTrue(run("status" + gateway).out().contains("The level stays at 7"));
+        assertEquals("record\n", succeed("read a/1" + as("reader")));
+        access("allow reader a/ watch");
         Await.slowlyUntil(() -> run("read b/1" + as("app")).err().contains("NOT_ALLOWED"), () -> "the level to rise");
         assertEquals("record\n", succeed("read a/1" + as("app")));
+        assertEquals("record\n", succeed("read a/1" + as("reader")));
+        assertNotAllowed(run("read a/1" + as("never")));
         assertNotAllowed(write("app", "a/3"));
         raised.terminate();
 

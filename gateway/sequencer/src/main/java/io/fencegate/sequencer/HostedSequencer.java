@@ -40,6 +40,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     private final SequencerConfig config;
     private final ClusteredService service;
     private final SequencerCounters counters;
+    private final UpgradeGuard upgrade;
     private volatile ClusterNode node;
     private volatile ProofMark proofs;
 
@@ -48,6 +49,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
         this.config = config;
         this.service = service;
         this.counters = counters;
+        upgrade = new UpgradeGuard(config.login().credentials(), counters);
     }
 
     static HostedSequencer leaseTable(final SequencerConfig config, final StopListener listener) {
@@ -181,7 +183,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
 
     @Override
     public void onFeatureLevelOfAll(final int level) {
-        counters.onFeatureLevelOfAll(level);
+        counters.onFeatureLevelOfAll(upgrade.limit(level));
     }
 
     @Override

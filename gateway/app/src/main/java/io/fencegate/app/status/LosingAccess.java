@@ -17,7 +17,8 @@ final class LosingAccess {
                 .limit(1)
                 .map(server -> "at feature level 8, principals without a rule can no longer read or write: "
                         + describe(server, own) + "; give each that is in use the right watch to read, or acquire to"
-                        + " write, with fencegate sequencer access allow")
+                        + " write, with fencegate sequencer access allow. The level stays at 7 while one of them has a prefix"
+                        + " in the file")
                 .toList();
     }
 

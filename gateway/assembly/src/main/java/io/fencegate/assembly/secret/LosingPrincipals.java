@@ -1,7 +1,6 @@
 package io.fencegate.assembly.secret;
 
 import io.fencegate.core.access.AccessRule;
-import io.fencegate.core.access.DataRights;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.access.RuleSet;
 import io.fencegate.core.login.CredentialBook;
@@ -28,13 +27,11 @@ public final class LosingPrincipals {
 
     /** Returns the field for the rules of a sequencer below feature level 8, or none if nobody loses all access. */
     public static Map<String, String> fieldOf(final CredentialBook book, final List<AccessRule> rules) {
-        final RuleSet upgraded =
-                new RuleSet(0, rules.stream().map(AccessRule::upgraded).toList());
+        final RuleSet upgraded = RuleSet.upgraded(rules);
         final List<Principal> principals =
                 book.names().stream().map(Principal::new).toList();
         final String positions = IntStream.range(0, principals.size())
-                .filter(i ->
-                        DataRights.NONE.includes(upgraded.rightsOf(principals.get(i), book.prefix(principals.get(i)))))
+                .filter(i -> upgraded.excludes(principals.get(i), book.prefix(principals.get(i))))
                 .limit(COUNT_MAX)
                 .mapToObj(Integer::toString)
                 .collect(Collectors.joining(","));

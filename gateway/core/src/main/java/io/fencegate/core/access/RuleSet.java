@@ -22,6 +22,16 @@ public final class RuleSet {
         byPrincipal = rules.stream().collect(Collectors.groupingBy(AccessRule::principal));
     }
 
+    /** Returns what the rules of a sequencer below feature level 8 become at that level. */
+    public static RuleSet upgraded(final List<AccessRule> rules) {
+        return new RuleSet(0, rules.stream().map(AccessRule::upgraded).toList());
+    }
+
+    /** Returns whether a principal may neither read nor write any name. */
+    public boolean excludes(final Principal principal, final NamePrefix limit) {
+        return DataRights.NONE.includes(rightsOf(principal, limit));
+    }
+
     /** Returns the number of changes to the rules, or -1 for {@link #NONE}. */
     public long revision() {
         return revision;

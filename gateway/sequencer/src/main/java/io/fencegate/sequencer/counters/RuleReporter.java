@@ -34,6 +34,11 @@ public final class RuleReporter {
         }
     }
 
+    /** Returns whether the node has caught up since its start. Always false if it requires no logins. */
+    public boolean hasStarted() {
+        return receiver != null;
+    }
+
     /** Returns whether the log has reached the feature level at which gateways enforce the rules. */
     boolean areEnforced() {
         final RuleSet current = rules;
