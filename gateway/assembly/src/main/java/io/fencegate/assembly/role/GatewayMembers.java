@@ -15,6 +15,7 @@ import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.report.FailureText;
 import io.fencegate.assembly.secret.Admissions;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.assembly.secret.StoredSealing;
 import io.fencegate.cluster.DirectoryInUseException;
 import io.fencegate.cluster.NodeListener;
@@ -63,6 +64,7 @@ public final class GatewayMembers implements LocalGateway {
     private final List<Integer> ids;
     private final MemberSettings settings;
     private final List<GatewayMember> running = new CopyOnWriteArrayList<>();
+    private final SealKey processKey = SealKey.parse(SealKeyFile.randomDigits());
 
     /**
      * Validates the settings, and finds or reserves the ports. Starts nothing.
@@ -147,7 +149,7 @@ public final class GatewayMembers implements LocalGateway {
         final SealKey.Source keys = Gateways.keySource(configuration, launch.keys(), listener);
         final Floor floor =
                 launch.isFounding() ? given : launch.checks().beforeStart(configuration, directory, stopped, given);
-        final Sealing sealing = StoredSealing.open(configuration, launch.keys(), directory, StoredSealing.Role.GATEWAY);
+        final Sealing sealing = sealingOf(launch);
         final UnaryOperator<MemberConfig> sealed =
                 config -> launch.placement().apply(config).withSealing(sealing);
         final SharedMemory memory = SharedMemory.of(configuration);
@@ -169,6 +171,16 @@ public final class GatewayMembers implements LocalGateway {
         if (configuration.get(Settings.GATEWAY_WARM_UP) > 0) {
             LeaderClasses.loadInBackground();
         }
+    }
+
+    /** Members that all run here need no key file to keep other local users away from their ports. */
+    private Sealing sealingOf(final Launch launch) {
+        final Sealing stored = StoredSealing.open(configuration, launch.keys(), directory, StoredSealing.Role.GATEWAY);
+        if (launch.keys().isPresent() || plan.node().isPresent()) {
+            return stored;
+        }
+        final boolean isHeld = Settings.heldFeatureLevel(configuration).isPresent();
+        return StoredSealing.fixed(List.of(processKey), isHeld ? Sealing.State.HELD : Sealing.State.ASSUMED);
     }
 
     private GatewayMember launchMember(
