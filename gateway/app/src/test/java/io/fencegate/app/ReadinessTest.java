@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code status --local} tells by its exit code whether the nodes serve. */
+/** The exit code of {@code status --local} shows whether the nodes serve. */
 @Timeout(120)
 class ReadinessTest {
     @TempDir

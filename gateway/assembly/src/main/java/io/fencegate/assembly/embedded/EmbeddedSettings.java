@@ -17,7 +17,7 @@ public final class EmbeddedSettings {
 
     private EmbeddedSettings() {}
 
-    /** Returns the plan of servers that keep all files in a directory. Each start is told that no fence is lost. */
+    /** Returns the plan of servers that keep all files in a directory. Each start assumes that no fence is lost. */
     public static Plan plan(
             final Path directory, final IssuerRule issuer, final int nodeCount, final int gatewayCount) {
         final Configuration configuration = of(issuer)

@@ -71,7 +71,7 @@ final class HostChecks {
     }
 
     /** Returns the reports of the other hosts that run. Of two that start together, at least one sees the other. */
-    static List<StatusReport> askOthers(
+    private static List<StatusReport> askOthers(
             final List<String> members, final int node, final HostReports reports, final AssemblyListener listener) {
         final List<CompletableFuture<StatusReport>> queries = new ArrayList<>();
         for (int other = 0; other < members.size(); other++) {
