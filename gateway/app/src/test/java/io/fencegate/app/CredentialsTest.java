@@ -67,14 +67,18 @@ class CredentialsTest {
     @Test
     void aNameWhoseLinesWereDeletedByHandIsNotAddedWithoutTheSequencer() throws IOException {
         final Path file = directory.resolve("secret");
-        run("server", "secret", file.toString(), "--client", directory.resolve("login").toString());
+        run(
+                "server",
+                "secret",
+                file.toString(),
+                "--client",
+                directory.resolve("login").toString());
         assertEquals(0, run("credentials", file.toString(), "add", "billing").exitCode());
         Files.writeString(file, Files.readString(file).replaceAll(".*(billing|app).*\n", ""));
         final String edited = Files.readString(file);
 
         for (final String name : List.of("app", "billing")) {
-            final InProcess refused =
-                    run("credentials", file.toString(), "add", name, "--dir", directory.toString());
+            final InProcess refused = run("credentials", file.toString(), "add", name, "--dir", directory.toString());
             assertTrue(refused.exitCode() != 0 && refused.err().contains("rules must be deleted"), refused::toString);
         }
 

@@ -38,7 +38,9 @@ class LocalMembersTest {
                 ("up --gateways 3 --set tokens.issuer=etcd --set gateway.warmup=0 --dir " + data).split(" "));
         assertNotNull(up.line(), up.err());
         final InProcess written = InProcess.run(
-                Map.of(), "record\n", ("write orders --token 1 --issuer etcd:test --timeout 1m --dir " + data).split(" "));
+                Map.of(),
+                "record\n",
+                ("write orders --token 1 --issuer etcd:test --timeout 1m --dir " + data).split(" "));
         assertEquals(0, written.exitCode(), written::toString);
 
         final Path member = GatewayDirectory.member(data, 0);
@@ -53,7 +55,8 @@ class LocalMembersTest {
         assertEquals(0, stranger.countRunning());
         assertEquals(Optional.empty(), stranger.confirmEnd());
 
-        final InProcess backup = InProcess.run("backup", data.toString(), directory.resolve("backups").toString());
+        final InProcess backup = InProcess.run(
+                "backup", data.toString(), directory.resolve("backups").toString());
         assertEquals(0, backup.exitCode(), backup::toString);
     }
 }

@@ -46,7 +46,8 @@ final class UsedNames {
     private static Set<String> marksIn(final String text) {
         return text.lines()
                 .filter(UsedNames::isList)
-                .flatMap(line -> Stream.of(line.strip().substring(START.length()).split("\\s+")))
+                .flatMap(
+                        line -> Stream.of(line.strip().substring(START.length()).split("\\s+")))
                 .filter(mark -> !mark.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -57,8 +57,9 @@ public final class ControlServer implements AutoCloseable {
                     Set.of(Connection.PURPOSE, Connection.CHANGE_PURPOSE, Connection.REPORT_PURPOSE),
                     this::serve);
         } catch (final IOException unusable) {
-            listener.onBackgroundEvent(Event.warning("server resize and server replace cannot reach this host, and other hosts cannot check it: tcp="
-                    + bindHost + ":" + port + " reason=" + unusable.getMessage()));
+            listener.onBackgroundEvent(Event.warning(
+                    "server resize and server replace cannot reach this host, and other hosts cannot check it: tcp="
+                            + bindHost + ":" + port + " reason=" + unusable.getMessage()));
         }
     }
 

@@ -57,7 +57,11 @@ public final class OldHostCheck {
      *
      * @throws AssemblyException INVALID if it must not run
      */
-    public static void start(final Site site, final Supplier<List<String>> hosts, final HostReports reports, final Components components) {
+    public static void start(
+            final Site site,
+            final Supplier<List<String>> hosts,
+            final HostReports reports,
+            final Components components) {
         DataDirectory.requireNoRestore(site.directory());
         final OldHostCheck check = new OldHostCheck(site, hosts, reports);
         // A directory of that name is what the released way to restore may have left.
@@ -78,18 +82,17 @@ public final class OldHostCheck {
         final List<String> all =
                 Stream.concat(newHosts.stream(), oldHosts.stream()).distinct().toList();
         // The old hosts may run 0.5.0, or have a key that was lost, so any report counts.
-        reportsOf(ask(all, host -> StatusQuery.start(host, TIMEOUT)))
-                .forEach((host, report) -> {
-                    final boolean hasData = FloorReport.floorOf(report).isPresent()
-                            || report.servers().stream().anyMatch(OldHostCheck::isReady);
-                    if (hasData && (newHosts.contains(host) || sharesKey(configuration, report))) {
-                        throw new AssemblyException(
-                                FailureKind.REFUSED,
-                                "IN_USE: a host of the old cluster is running, so nothing was restored: host=" + host
-                                        + ". If a majority of the hosts is intact, no restore is needed. Otherwise"
-                                        + " stop all of them, and run this command again");
-                    }
-                });
+        reportsOf(ask(all, host -> StatusQuery.start(host, TIMEOUT))).forEach((host, report) -> {
+            final boolean hasData = FloorReport.floorOf(report).isPresent()
+                    || report.servers().stream().anyMatch(OldHostCheck::isReady);
+            if (hasData && (newHosts.contains(host) || sharesKey(configuration, report))) {
+                throw new AssemblyException(
+                        FailureKind.REFUSED,
+                        "IN_USE: a host of the old cluster is running, so nothing was restored: host=" + host
+                                + ". If a majority of the hosts is intact, no restore is needed. Otherwise"
+                                + " stop all of them, and run this command again");
+            }
+        });
     }
 
     private void checkAtStart(final String host, final StatusReport report) {

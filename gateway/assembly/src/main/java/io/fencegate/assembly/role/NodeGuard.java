@@ -272,7 +272,8 @@ public final class NodeGuard {
             final MemberAddress member,
             final String role,
             final Function<HostPort, CompletableFuture<StatusReport>> query) {
-        return query.apply(HostPort.parse("member", member.endpoint(member.ingressPort()), 0))
+        return query
+                .apply(HostPort.parse("member", member.endpoint(member.ingressPort()), 0))
                 .thenApply(StatusReport::servers)
                 .exceptionally(down -> List.of())
                 .join()

@@ -131,7 +131,13 @@ final class ControlPortTest {
         port = PortFinder.inARow("127.0.0.1", 3);
         host = "127.0.0.1:" + port;
         server = new ControlServer(
-                "127.0.0.1", port, SealKey.Source.of(OLD), sealing, this::handle, () -> new byte[0], new RecordingListener());
+                "127.0.0.1",
+                port,
+                SealKey.Source.of(OLD),
+                sealing,
+                this::handle,
+                () -> new byte[0],
+                new RecordingListener());
     }
 
     private Message handle(final Request request, final Message message) {

@@ -119,7 +119,8 @@ final class ForgedReportTest {
         start();
         serve();
 
-        assertTrue(listener.messages().toString().contains("has a different secret file"), listener.messages()::toString);
+        assertTrue(
+                listener.messages().toString().contains("has a different secret file"), listener.messages()::toString);
     }
 
     @Test

@@ -108,6 +108,7 @@ final class SealingSwitchTest {
                 node.seal();
                 isSealedForGood = true;
             }
+            default -> throw new AssertionError(step);
         }
     }
 
