@@ -123,7 +123,7 @@ class ClusterSecretTest {
 
         Files.writeString(secret, Files.readString(secret) + "0123456789abcdef0123456789abcdef\n");
         final InProcess refused = InProcess.run("keygen", "--append", secret.toString());
-        assertTrue(refused.exitCode() == 2 && refused.err().contains("line=7"), refused::err);
+        assertTrue(refused.exitCode() == 2 && refused.err().contains("line=8"), refused::err);
     }
 
     @Test
