@@ -52,6 +52,11 @@ def loss_reporter(name: str) -> Callable[[fencegate.LockLost], None]:
     return lambda loss: report({"id": f"lost {name}", "result": loss.verdict})
 
 
+def report_page(prefix: str, page: fencegate.FeedPage) -> None:
+    records = [[record.kind, record.name, record.offset, record.payload.decode()] for record in page.records]
+    report({"id": f"page {prefix}", "result": records})
+
+
 def describe(holder: fencegate.Holder | None, waiters: list[fencegate.Waiter]) -> list[Any]:
     assert holder
     waits = [(waiter.label, waiter.principal, waiter.waited) for waiter in waiters if waiter.is_connected]
@@ -173,6 +178,13 @@ class Sync:
 
     def bookmark(self, name: str) -> str:
         return self.gate.bookmark(name)
+
+    def feed(self, name: str, bookmark: str) -> None:
+        for page in self.gate.feed(name, bookmark):
+            report_page(name, page)
+
+    def feed_bookmark(self, name: str) -> str:
+        return self.gate.feed_bookmark(name)
 
     def last(self, name: str) -> str | None:
         return None if (payload := self.gate.last(name)) is None else payload.decode()
@@ -397,6 +409,13 @@ class Async:
 
     async def bookmark(self, name: str) -> str:
         return await self.gate.bookmark(name)
+
+    async def feed(self, name: str, bookmark: str) -> None:
+        async for page in self.gate.feed(name, bookmark):
+            report_page(name, page)
+
+    async def feed_bookmark(self, name: str) -> str:
+        return await self.gate.feed_bookmark(name)
 
     async def last(self, name: str) -> str | None:
         return None if (payload := await self.gate.last(name)) is None else payload.decode()

@@ -310,6 +310,18 @@
         <data name="after" id="6" type="nameEncoding" description="Selects the names that sort after this one; may be empty"/>
     </sbe:message>
 
+    <sbe:message name="FetchFeed" id="150" description="Requests the records of all names with a prefix after a journal position, and may wait for them; on the replay streams">
+        <field name="correlationId" id="1" type="int64" description="Returned in the response"/>
+        <field name="position" id="2" type="int64" description="From an earlier FeedFetched; 0: the start; -1: the end; -2: the start of retained history"/>
+        <field name="fingerprint" id="3" type="int64" description="From the same FeedFetched, else 0"/>
+        <field name="countMax" id="4" type="int32" description="Most records, apart from the rest of a batch; 0 requests only the position"/>
+        <field name="waitMs" id="5" type="int32" description="How long to wait if there is no record to send, in milliseconds"/>
+        <field name="partitionIndex" id="6" type="uint16" description="The partition that the client takes this gateway for, from 0"/>
+        <field name="partitionCount" id="7" type="uint16" description="The partitions that the client reads, 1 to 1,024"/>
+        <field name="flags" id="8" type="uint8" description="Bit mask: 1 linearizable, 2 continues a partial response"/>
+        <data name="prefix" id="9" type="nameEncoding" description="Selects the names with this prefix; may be empty"/>
+    </sbe:message>
+
     <sbe:message name="OpenAndWrite" id="19" description="An Open with the token's first batch; gets OpenedAndWritten, or the response to an Open if the batch was not stored">
         <field name="correlationId" id="1" type="int64" description="Returned in the response"/>
         <field name="token" id="2" type="int64" description="Token of the grant, positive"/>
@@ -474,6 +486,16 @@
         <field name="count" id="8" type="int32" description="Records in this message"/>
         <field name="verdict" id="9" type="verdictCode" description="FOUND, or the reason for the refusal"/>
         <data name="records" id="10" type="payloadEncoding" description="At consecutive offsets, as a packed list"/>
+    </sbe:message>
+
+    <sbe:message name="FeedFetched" id="170" description="The response to a FetchFeed">
+        <field name="correlationId" id="1" type="int64" description="Of the FetchFeed"/>
+        <field name="position" id="2" type="int64" description="Every requested record up to here has been sent; with TRIMMED, the last position that retention has removed"/>
+        <field name="fingerprint" id="3" type="int64" description="Identifies the journal's record at that position"/>
+        <field name="positionEnd" id="4" type="int64" description="The last position that can be read"/>
+        <field name="verdict" id="5" type="verdictCode" description="FOUND, or the reason for the refusal"/>
+        <field name="isPartial" id="6" type="uint8" description="1 if the next response continues the last entry's batch, else 0"/>
+        <data name="records" id="7" type="payloadEncoding" description="In journal order, as a packed list"/>
     </sbe:message>
 
     <sbe:message name="Resources" id="37" description="The response to a ListResources">

@@ -3,6 +3,7 @@ import { checkName, checkOffset, checkOptions, checkType } from "./arguments.js"
 import { Cancellation } from "./cancellation.js";
 import { hasVerdict, InDoubtError, LockLostError } from "./errors.js";
 import { Exchange } from "./exchange.js";
+import { type FeedOptions, type FeedPage, feedPages, type FeedReply } from "./feed.js";
 import { type HeldLock, runJob } from "./held.js";
 import { type Fields, type Holder, holderOf, type Waiter, waiterOf } from "./inspection.js";
 import { LockSet } from "./lock-set.js";
@@ -135,6 +136,22 @@ export class Gate {
     return bookmark.toString();
   }
 
+  /** Yields pages with the records of all names under a prefix, in journal order. It waits through outages. */
+  async *feed(prefix: string, options: FeedOptions = {}): AsyncGenerator<FeedPage, void> {
+    checkName(prefix);
+    checkOptions(options, "from", "signal");
+    const cancellation = this.#orClosing(options.signal);
+    const send = (words: Words, isAtEnd: boolean) => this.#followedPage<FeedReply>(words, isAtEnd, cancellation);
+    yield* feedPages(prefix, options.from ?? "start", PAGE_COUNT, send);
+  }
+
+  /** Returns the feed's bookmark after the newest record. */
+  async feedBookmark(prefix: string): Promise<string> {
+    checkName(prefix);
+    const [bookmark] = await this.#send<FeedReply>(["FG.FEED", prefix, "next"]);
+    return bookmark.toString();
+  }
+
   /** Returns the newest record's payload, or null. */
   async last(name: string): Promise<Buffer | null> {
     checkName(name);
@@ -205,7 +222,7 @@ export class Gate {
     for (let end = Infinity, isCaughtUp = false; ;) {
       const words: Words = ["FG.READ", name, "BOOKMARK", from, "COUNT", PAGE_COUNT];
       const [after, nextOffset, entries]: Page = await (isFollowing
-        ? this.#followedPage(words, isCaughtUp, cancellation)
+        ? this.#followedPage<Page>(words, isCaughtUp, cancellation)
         : new Exchange(this.#pool, { cancellation }).send<Page>(words));
       for (const [offset, token, payload, bookmark, isLast] of entries) {
         const place = { bookmark: bookmark.toString(), isLastOfBatch: isLast === 1 };
@@ -221,7 +238,7 @@ export class Gate {
   }
 
   /** Only a follower that has caught up blocks. The others go through the window, which bounds the pages in flight. */
-  async #followedPage(words: Words, isCaughtUp: boolean, cancellation: Cancellation): Promise<Page> {
+  async #followedPage<Reply>(words: Words, isCaughtUp: boolean, cancellation: Cancellation): Promise<Reply> {
     const options = { cancellation, deadline: Infinity };
     if (isCaughtUp) {
       try {

@@ -13,6 +13,7 @@ export {
   PermitsMismatchError,
   UnreachableError,
 } from "./errors.js";
+export type { FeedOptions, FeedPage, FeedRecord } from "./feed.js";
 export { connect, Gate, type LockSetOptions, type LogRecord, type ReadOptions } from "./gate.js";
 export type { HeldLock, Payload, Permit } from "./held.js";
 export type { Holder, Waiter } from "./inspection.js";

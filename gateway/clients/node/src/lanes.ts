@@ -64,6 +64,7 @@ export class Lanes {
       case "FG.DELETE":
         return this.#write;
       case "FG.READ":
+      case "FG.FEED":
       case "FG.GET":
         return this.#read;
       default:

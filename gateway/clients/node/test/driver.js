@@ -95,6 +95,13 @@ const operations = {
     }
   },
   bookmark: ({ name }) => gate.bookmark(name),
+  async feed({ name, bookmark }) {
+    for await (const { records } of gate.feed(name, { from: bookmark })) {
+      const result = records.map((record) => [record.kind, record.name, record.offset, String(record.payload)]);
+      print({ id: `page ${name}`, result });
+    }
+  },
+  feed_bookmark: ({ name }) => gate.feedBookmark(name),
   last: async ({ name }) => (await gate.last(name))?.toString(),
   holder: async ({ name }) => (await gate.holder(name))?.token.toString(),
   async inspect({ name }) {

@@ -19,10 +19,13 @@ from ._errors import (
     PermitsMismatch,
     Unreachable,
 )
+from ._feed import FeedPage, FeedRecord
 from ._reads import Holder, Record, Waiter
 from ._sync import Gate, HeldLock, LockSet, Permit, Semaphore, connect
 
 __all__ = [
+    "FeedPage",
+    "FeedRecord",
     "FencegateError",
     "Gate",
     "HeldLock",

@@ -74,7 +74,7 @@ class Pool:
             **dict.fromkeys(("FG.RELEASE", "FG.CANCEL", "FG.LASTEND"), Lane("leases", 128)),
             **dict.fromkeys(("FG.ACQUIRE", "FG.HOLDER", "FG.WAITERS", "FG.FREE", "PING"), Lane("leases", 128)),
             **dict.fromkeys(("FG.APPEND", "FG.TRIM", "FG.DELETE"), Lane("records", 128)),
-            **dict.fromkeys(("FG.READ", "FG.GET"), Lane("records", 32)),
+            **dict.fromkeys(("FG.READ", "FG.FEED", "FG.GET"), Lane("records", 32)),
         }
         self.former = FormerConnection()
         self._reactor = reactor

@@ -10,7 +10,7 @@ from ._exchange import Exchange
 from ._pool import Pool
 from ._tasks import Event, Operation
 
-_PAGE_COUNT = 1000
+PAGE_COUNT = 1000
 _OVERLOAD_PAUSE = 0.5
 
 
@@ -62,26 +62,33 @@ class Cursor:
         self._end = math.inf
 
     def next_page(self, pool: Pool) -> Operation[list[Record]]:
-        exchange = Exchange(pool, math.inf if self._is_following else None)
-        words = (self._name, "BOOKMARK", self._bookmark, "COUNT", _PAGE_COUNT)
-        block_ms = pool.next_block_ms("FG.READ") if self._is_at_end else 0
-        try:
-            bookmark, next_offset, entries = yield from exchange.send("FG.READ", *words, block_ms=block_ms)
-        except LimitReached as limit:
-            if not self._is_following or limit.verdict != "OVERLOADED":
-                raise
-            self._is_at_end = False
-            yield Event(), monotonic() + _OVERLOAD_PAUSE
-            return []
+        words = (self._name, "BOOKMARK", self._bookmark, "COUNT", PAGE_COUNT)
+        bookmark, next_offset, entries = yield from (
+            followed_page(pool, "FG.READ", words, self._is_at_end)
+            if self._is_following
+            else Exchange(pool).send("FG.READ", *words)
+        )
         self._bookmark = bookmark.decode()
         records = [_record(*entry) for entry in entries]
         if self._is_following:
-            # A follower that is catching up goes through the window.
             self._is_at_end = not records or records[-1].offset + 1 >= next_offset
         else:
             self._end = min(self._end, next_offset)
             self.is_done = not records or records[-1].offset + 1 >= self._end
         return records
+
+
+def followed_page(pool: Pool, command: str, words: tuple[str | int, ...], is_at_end: bool) -> Operation[Any]:
+    """Waits through outages and overload. Only a follower at the end blocks; the others go through the window."""
+    block_ms = pool.next_block_ms(command) if is_at_end else 0
+    while True:
+        try:
+            return (yield from Exchange(pool, math.inf).send(command, *words, block_ms=block_ms))
+        except LimitReached as limit:
+            if limit.verdict != "OVERLOADED":
+                raise
+        block_ms = 0
+        yield Event(), monotonic() + _OVERLOAD_PAUSE
 
 
 def _record(offset: int, token: bytes, payload: bytes, bookmark: bytes, is_last: int) -> Record:

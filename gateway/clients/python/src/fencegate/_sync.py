@@ -4,9 +4,10 @@ import inspect
 from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 
-from . import _reads
+from . import _feed, _reads
 from ._client import Call, Client, Clients
 from ._errors import GateClosed, InDoubt, LockLost
+from ._feed import FeedCursor, FeedPage
 from ._held import BaseHeldLock, Payload, once
 from ._lease import Lease
 from ._lock_set import BaseLockSet, acquire_all
@@ -191,6 +192,18 @@ class Gate:
     def bookmark(self, name: str) -> str:
         """Returns the bookmark after the newest record."""
         return self._query(_reads.bookmark, name)
+
+    def feed(self, prefix: str, bookmark: str = "start") -> Iterator[FeedPage]:
+        """Yields pages with the records of all names under a prefix, in journal order. It waits through outages."""
+        return self._pages(FeedCursor(prefix, bookmark))
+
+    def _pages(self, cursor: FeedCursor) -> Iterator[FeedPage]:
+        while True:
+            yield self._query(cursor.next_page)
+
+    def feed_bookmark(self, prefix: str) -> str:
+        """Returns the feed's bookmark after the newest record."""
+        return self._query(_feed.bookmark, prefix)
 
     def last(self, name: str) -> bytes | None:
         """Returns the newest record's payload, or None."""

@@ -9,9 +9,10 @@ import inspect
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable
 from contextlib import asynccontextmanager, suppress
 
-from . import _reads
+from . import _feed, _reads
 from ._client import Call, Client, Clients
 from ._errors import GateClosed, InDoubt, LockLost
+from ._feed import FeedCursor, FeedPage
 from ._held import BaseHeldLock, Payload, once
 from ._lease import Lease
 from ._lock_set import BaseLockSet, acquire_all
@@ -216,6 +217,18 @@ class Gate:
     async def bookmark(self, name: str) -> str:
         """Returns the bookmark after the newest record."""
         return await self._query(_reads.bookmark, name)
+
+    def feed(self, prefix: str, bookmark: str = "start") -> AsyncIterator[FeedPage]:
+        """Yields pages with the records of all names under a prefix, in journal order. It waits through outages."""
+        return self._pages(FeedCursor(prefix, bookmark))
+
+    async def _pages(self, cursor: FeedCursor) -> AsyncIterator[FeedPage]:
+        while True:
+            yield await self._query(cursor.next_page)
+
+    async def feed_bookmark(self, prefix: str) -> str:
+        """Returns the feed's bookmark after the newest record."""
+        return await self._query(_feed.bookmark, prefix)
 
     async def last(self, name: str) -> bytes | None:
         """Returns the newest record's payload, or None."""

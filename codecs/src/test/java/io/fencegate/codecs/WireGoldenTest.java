@@ -154,6 +154,7 @@ class WireGoldenTest {
         final Map<String, MessageWriter> messages = new TreeMap<>();
         addRequests(messages);
         OffsetMessages.addTo(messages);
+        FeedMessages.addTo(messages);
         WriteRunMessages.addTo(messages);
         addOneWayRequests(messages);
         addOpenAnswers(messages);

@@ -47,6 +47,16 @@ public abstract class EntryEncoder<E extends EntryEncoder<E>> {
         return self();
     }
 
+    /** Copies a whole buffer, and returns the field after it. */
+    final int putBytes(final int field, final DirectBuffer source) {
+        buffer.putBytes(entry + field, source, 0, source.capacity());
+        return field + source.capacity();
+    }
+
+    final int entryOffset() {
+        return entry;
+    }
+
     final int putBody(final int headLength, final DirectBuffer source, final int offset, final int length) {
         return PackedList.putBody(buffer, entry + headLength, source, offset, length);
     }

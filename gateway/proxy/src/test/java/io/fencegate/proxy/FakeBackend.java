@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fencegate.client.log.Bookmark;
+import io.fencegate.client.log.FeedBookmark;
+import io.fencegate.client.log.FeedPage;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.relay.ProxyStatus;
 import io.fencegate.client.semaphore.FreeSlots;
@@ -249,6 +251,16 @@ final class FakeBackend implements Backend {
         @Override
         public void delete(final String ticket, final boolean isOnce, final Result<Void> result) {
             add(result, isOnce ? "deleteOnce" : "delete", ticket);
+        }
+
+        @Override
+        public void feed(
+                final String prefix,
+                final FeedBookmark from,
+                final int count,
+                final long blockMs,
+                final Result<FeedPage> result) {
+            add(result, "feed", prefix, from, count, blockMs);
         }
 
         @Override

@@ -16,6 +16,7 @@ import io.fencegate.client.external.LockService;
 import io.fencegate.client.fetch.ReadStart;
 import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.log.Bookmark;
+import io.fencegate.client.log.FeedBookmark;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.LogState;
 import io.fencegate.client.log.ResourceInfo;
@@ -415,6 +416,21 @@ public final class FencegateConnection implements AutoCloseable {
         checkName(name);
         Objects.requireNonNull(handler, "handler");
         return new Follower(reads, reads.returned().startAt(name, offset), (record, after) -> handler.accept(record));
+    }
+
+    /**
+     * Opens the feed of all names with a prefix, in all partitions. It returns once the gateways have accepted the
+     * bookmark, and until then throws what {@link Feed#poll} throws.
+     *
+     * @param prefix the start of the names; empty matches all. The connection must be allowed to read every such name.
+     * @param from a bookmark of this prefix, or one of the constants of {@link FeedBookmark}
+     * @return the feed, which the caller closes
+     * @throws IllegalArgumentException if the prefix is invalid, or the bookmark is of another
+     * @throws io.fencegate.client.error.NotReachableException if a gateway does not respond in time, or the thread is
+     *     interrupted
+     */
+    public Feed feed(final String prefix, final FeedBookmark from) {
+        return new Feed(loop, prefix, Objects.requireNonNull(from, "from"));
     }
 
     /**

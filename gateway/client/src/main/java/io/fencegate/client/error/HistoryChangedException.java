@@ -30,6 +30,27 @@ public final class HistoryChangedException extends RefusedException {
                 offset < 0 ? "" : "offset=" + offset);
     }
 
+    private HistoryChangedException(final Explanation explanation, final String prefix, final String details) {
+        super(explanation, Verdict.HISTORY_CHANGED, prefix, 0, details);
+    }
+
+    /**
+     * Creates the refusal of a feed's bookmark.
+     *
+     * @param prefix the feed's prefix, which becomes the {@link #resource()}
+     * @param details details as {@code name=value} pairs
+     * @return the exception
+     */
+    public static HistoryChangedException ofFeed(final String prefix, final String details) {
+        return new HistoryChangedException(
+                new Explanation(
+                        "The journal does not have the history that leads to the feed's bookmark",
+                        "It has lost records, was restored or split, or belongs to another deployment. Discard what was"
+                                + " built from the feed, and start it again."),
+                prefix,
+                details);
+    }
+
     /**
      * Creates the refusal of a plain offset that the connection has returned for an earlier history.
      *

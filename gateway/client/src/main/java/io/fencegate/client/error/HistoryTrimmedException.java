@@ -37,7 +37,30 @@ public final class HistoryTrimmedException extends RefusedException {
         this.firstOffset = firstOffset;
     }
 
-    /** {@return the lowest offset that can be read} */
+    private HistoryTrimmedException(final String prefix, final String details) {
+        super(
+                new Explanation(
+                        "Retention has removed the part of the journal at which the feed continues",
+                        "Look for its records in a backup. To accept the gap, start the feed at 'first'."),
+                Verdict.TRIMMED,
+                prefix,
+                0,
+                details);
+        firstOffset = -1;
+    }
+
+    /**
+     * Creates the refusal of a feed that retention has overtaken.
+     *
+     * @param prefix the feed's prefix, which becomes the {@link #resource()}
+     * @param details details as {@code name=value} pairs
+     * @return the exception
+     */
+    public static HistoryTrimmedException ofFeed(final String prefix, final String details) {
+        return new HistoryTrimmedException(prefix, details);
+    }
+
+    /** {@return the lowest offset that can be read; -1 for a feed} */
     public long firstOffset() {
         return firstOffset;
     }

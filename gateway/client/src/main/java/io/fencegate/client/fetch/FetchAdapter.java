@@ -5,6 +5,7 @@ import io.aeron.logbuffer.Header;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.codecs.packed.PackedList;
 import io.fencegate.codecs.packed.ResourceEntries;
+import io.fencegate.codecs.wire.FeedFetchedDecoder;
 import io.fencegate.codecs.wire.FetchedDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.ReplayEndedDecoder;
@@ -21,6 +22,8 @@ final class FetchAdapter implements FragmentHandler {
     /** Receives the responses on the client's thread, inside a poll. */
     interface Listener {
         void onFetched(FetchedMessage message);
+
+        void onFeed(FeedResponse response);
 
         void onResources(long correlationId, Verdict verdict, List<ResourceInfo> page, boolean hasMore);
 
@@ -68,6 +71,7 @@ final class FetchAdapter implements FragmentHandler {
         final int block = header.blockLength();
         return switch (header.templateId()) {
             case FetchedDecoder.TEMPLATE_ID -> onFetched(buffer, body, bodyLength);
+            case FeedFetchedDecoder.TEMPLATE_ID -> onFeed(FeedResponse.decode(buffer, body, bodyLength, block));
             case ResourcesDecoder.TEMPLATE_ID -> onResources(buffer, body, bodyLength);
             case RequestRefusedDecoder.TEMPLATE_ID ->
                 block >= RequestRefusedDecoder.BLOCK_LENGTH
@@ -84,6 +88,14 @@ final class FetchAdapter implements FragmentHandler {
             return false;
         }
         listener.onFetched(fetched);
+        return true;
+    }
+
+    private boolean onFeed(final FeedResponse response) {
+        if (response == null) {
+            return false;
+        }
+        listener.onFeed(response);
         return true;
     }
 

@@ -8,11 +8,13 @@ import io.fencegate.client.session.reader.FetchCursor;
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.FetchEncoder;
+import io.fencegate.codecs.wire.FetchFeedEncoder;
 import io.fencegate.codecs.wire.ListResourcesEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.ReplayEncoder;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -26,6 +28,7 @@ final class FetchConnection implements AutoCloseable {
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final FetchEncoder fetch = new FetchEncoder();
+    private final FetchFeedEncoder feed = new FetchFeedEncoder();
     private final ListResourcesEncoder list = new ListResourcesEncoder();
     private final SessionChannel streams;
     private final FetchAdapter adapter;
@@ -78,10 +81,7 @@ final class FetchConnection implements AutoCloseable {
     }
 
     void encodeFetch(final long correlationId, final byte[] name, final FetchCursor cursor) {
-        if (!hasFollowed && cursor.waitMs() > 0) {
-            hasFollowed = true;
-            streams.attach(signal);
-        }
+        attachSignalIf(cursor.waitMs() > 0);
         bodyLength = fetch.wrapAndApplyHeader(request, 0, header)
                 .correlationId(correlationId)
                 .recordOffset(cursor.recordOffset())
@@ -94,6 +94,19 @@ final class FetchConnection implements AutoCloseable {
                 .flags((short) cursor.flags())
                 .putResource(name, 0, name.length)
                 .encodedLength();
+    }
+
+    void encodeFeed(final boolean waits, final Consumer<FetchFeedEncoder> fields) {
+        attachSignalIf(waits);
+        fields.accept(feed.wrapAndApplyHeader(request, 0, header));
+        bodyLength = feed.encodedLength();
+    }
+
+    private void attachSignalIf(final boolean waits) {
+        if (waits && !hasFollowed) {
+            hasFollowed = true;
+            streams.attach(signal);
+        }
     }
 
     void encodeList(

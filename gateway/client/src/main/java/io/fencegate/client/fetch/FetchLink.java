@@ -105,6 +105,11 @@ public final class FetchLink implements AutoCloseable {
         finder = LeaderFinder.ifReplicated(driver, gateway, settings.clientId(), "", times);
     }
 
+    /** Returns another link to the same gateway, which the caller polls and closes. */
+    FetchLink another() {
+        return new FetchLink(gateway, settings, driver, thread, signal, null);
+    }
+
     /** Starts a stream on a new link to the same gateway, which the caller polls and closes. */
     FetchLink open(final StreamRequest stream) {
         final FetchLink link = new FetchLink(gateway, settings, driver, thread, signal, stream);
@@ -431,6 +436,16 @@ public final class FetchLink implements AutoCloseable {
                     request.onProgress();
                 }
                 throw error;
+            }
+        }
+
+        @Override
+        public void onFeed(final FeedResponse response) {
+            if (!(take(response.correlationId()) instanceof FeedRequest request)) {
+                onUnreadable("unexpected=FeedFetched");
+            } else if (request.link == FetchLink.this) {
+                afterResponse(request, request.onResponse(response), response.verdict());
+                send();
             }
         }
 

@@ -6,6 +6,7 @@ import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.core.grant.Partition;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
@@ -13,8 +14,12 @@ import org.agrona.CloseHelper;
 /** A client's fetch links, one for each partition. Used on the client's thread. */
 public final class FetchLinks implements AutoCloseable {
     private final ResponseSignal signal = new ResponseSignal();
-    private final FetchLink[] links;
+    private final int count;
     private final ClientThread thread;
+
+    /** By partition; from the first feed on, followed by as many for feeds. */
+    private FetchLink[] links;
+
     private boolean isClosed;
 
     /** Creates the links to the gateways of all partitions. The channel in the settings is not used. */
@@ -27,11 +32,12 @@ public final class FetchLinks implements AutoCloseable {
         links = gateways.stream()
                 .map(gateway -> new FetchLink(gateway, settings, driver, thread, signal, null))
                 .toArray(FetchLink[]::new);
+        count = links.length;
     }
 
     /** Returns the link to a resource's partition. */
     public FetchLink of(final String resource) {
-        return links[Partition.indexOf(resource, links.length)];
+        return links[Partition.indexOf(resource, count)];
     }
 
     /** Starts a stream on a link of its own, which the caller polls and closes. */
@@ -44,11 +50,24 @@ public final class FetchLinks implements AutoCloseable {
     }
 
     int count() {
-        return links.length;
+        return count;
     }
 
     FetchLink get(final int partition) {
         return links[partition];
+    }
+
+    /**
+     * Feeds have links of their own, so that their volume delays no follower. A gateway of an earlier release also ends the
+     * connection on which it gets a feed's request.
+     */
+    FetchLink forFeeds(final int partition) {
+        if (links.length == count) {
+            final FetchLink[] all = new FetchLink[2 * count];
+            Arrays.setAll(all, index -> index < count ? links[index] : links[index - count].another());
+            links = all;
+        }
+        return links[count + partition];
     }
 
     public int poll() {

@@ -40,7 +40,7 @@ public final class PendingList {
         this.limit = limit;
     }
 
-    private static void checkBound(final String what, final String bound) {
+    static void checkBound(final String what, final String bound) {
         if (bound == null || !bound.isEmpty() && !ResourceName.isValid(bound)) {
             throw new IllegalArgumentException(
                     "Expected a name or an empty string; " + ResourceName.RULE + ": " + what + "=" + bound);

@@ -1,6 +1,8 @@
 package io.fencegate.proxy.backend;
 
 import io.fencegate.client.log.Bookmark;
+import io.fencegate.client.log.FeedBookmark;
+import io.fencegate.client.log.FeedPage;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.relay.ProxyStatus;
 import io.fencegate.client.semaphore.FreeSlots;
@@ -84,6 +86,9 @@ public interface Caller {
 
     /** Like {@link #read(String, long, int, long, Result)}, but continues the bookmark's history, or fails. */
     void read(String name, Bookmark from, int count, long blockMs, Result<Page> result);
+
+    /** Reads a page of a prefix's feed, with up to {@code count} records of each partition and the rest of a batch. */
+    void feed(String prefix, FeedBookmark from, int count, long blockMs, Result<FeedPage> result);
 
     /** Unless it is forced, a replicated log is trimmed only at a snapshot. */
     void trim(String ticket, long before, boolean isForced, Result<Void> result);

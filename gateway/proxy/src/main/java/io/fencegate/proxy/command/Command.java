@@ -13,6 +13,7 @@ enum Command {
     RELEASE("FG.RELEASE", 1, 3, "ticket [AFTER ms]"),
     GET("FG.GET", 1, 1, "name"),
     READ("FG.READ", 2, 7, "name offset|first|next|BOOKMARK bookmark [COUNT n] [BLOCK ms]"),
+    FEED("FG.FEED", 2, 6, "prefix bookmark|start|first|next [COUNT n] [BLOCK ms]"),
     TRIM("FG.TRIM", 2, 3, "ticket before [FORCE]"),
     DELETE("FG.DELETE", 1, 2, "ticket [ONCE]"),
     LIST("FG.LIST", 0, 5, "[prefix] [AFTER name] [COUNT n]"),

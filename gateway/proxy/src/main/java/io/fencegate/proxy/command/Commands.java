@@ -88,6 +88,7 @@ public final class Commands {
             case RELEASE -> FencegateCommands.release(session, call, arguments);
             case GET -> FencegateCommands.get(session, call, arguments);
             case READ -> FencegateCommands.read(session, call, arguments);
+            case FEED -> FeedCommand.run(session, call, arguments);
             case TRIM -> FencegateCommands.trim(session, call, arguments);
             case DELETE -> FencegateCommands.delete(session, call, arguments);
             case LIST -> FencegateCommands.list(session, call, arguments);

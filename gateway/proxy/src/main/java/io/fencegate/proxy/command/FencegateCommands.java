@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 
 /** The {@code FG} commands: each reads its arguments and calls the backend. */
 final class FencegateCommands {
-    private static final int COUNT_DEFAULT = 100;
-    private static final int READ_COUNT_MAX = 10_000;
+    static final int COUNT_DEFAULT = 100;
+
     private static final int LIST_COUNT_MAX = 1_000;
     private static final int ID_LENGTH_MIN = 16;
     private static final int ID_LENGTH_MAX = 128;
@@ -95,22 +95,12 @@ final class FencegateCommands {
         final String name = arguments.name();
         final Bookmark bookmark = arguments.accept("BOOKMARK") ? bookmark(arguments) : null;
         final long offset = bookmark == null ? readOffset(arguments) : 0;
-        int count = COUNT_DEFAULT;
-        long blockMs = 0;
-        while (arguments.remaining() > 0) {
-            if (arguments.accept("COUNT")) {
-                count = (int) arguments.number("COUNT", 1, READ_COUNT_MAX);
-            } else if (arguments.accept("BLOCK")) {
-                blockMs = arguments.number("BLOCK");
-            } else {
-                arguments.end();
-            }
-        }
-        call.markBlocking(blockMs);
+        final ReadOptions options = ReadOptions.parse(call, arguments);
         if (bookmark == null) {
-            session.caller().read(name, offset, count, blockMs, call.result(Replies::storedRecords));
+            session.caller()
+                    .read(name, offset, options.count(), options.blockMs(), call.result(Replies::storedRecords));
         } else {
-            session.caller().read(name, bookmark, count, blockMs, call.result(Replies::records));
+            session.caller().read(name, bookmark, options.count(), options.blockMs(), call.result(Replies::records));
         }
     }
 

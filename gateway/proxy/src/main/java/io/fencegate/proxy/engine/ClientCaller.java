@@ -2,8 +2,11 @@ package io.fencegate.proxy.engine;
 
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.WaitCancelledException;
+import io.fencegate.client.fetch.PendingFeed;
 import io.fencegate.client.fetch.ReadStart;
 import io.fencegate.client.log.Bookmark;
+import io.fencegate.client.log.FeedBookmark;
+import io.fencegate.client.log.FeedPage;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.query.HolderQuery;
 import io.fencegate.client.relay.ProxyStatus;
@@ -46,6 +49,7 @@ import io.fencegate.proxy.engine.login.ConnectionScope;
 import io.fencegate.proxy.engine.login.Logins;
 import io.fencegate.proxy.engine.login.PrincipalState;
 import io.fencegate.proxy.engine.read.BookmarkReadCall;
+import io.fencegate.proxy.engine.read.FeedCall;
 import io.fencegate.proxy.engine.read.ListCall;
 import io.fencegate.proxy.engine.read.OffsetReadCall;
 import io.fencegate.proxy.engine.read.TrimCheckCall;
@@ -224,6 +228,22 @@ final class ClientCaller implements Caller {
     }
 
     @Override
+    public void feed(
+            final String prefix,
+            final FeedBookmark from,
+            final int count,
+            final long blockMs,
+            final Result<FeedPage> result) {
+        if (!prefix.isEmpty() && !ResourceName.isValid(prefix)) {
+            result.onFailure(Failures.badName("prefix"));
+        } else if (!from.position().isFor(prefix)) {
+            result.onFailure(Failures.malformed("The bookmark is from the feed of another prefix"));
+        } else if (checkPage(count, blockMs, result)) {
+            scope.track(new FeedCall(scope, new PendingFeed(prefix, from, count), blockMs, result));
+        }
+    }
+
+    @Override
     public void trim(final String ticket, final long before, final boolean isForced, final Result<Void> result) {
         if (before < 0) {
             result.onFailure(Failures.malformed("An offset cannot be negative: before=" + before));
@@ -332,9 +352,10 @@ final class ClientCaller implements Caller {
 
     /** Returns false after reporting an invalid argument. */
     private static boolean checkRead(final String name, final int count, final long blockMs, final Result<?> result) {
-        if (!checkName(name, result)) {
-            return false;
-        }
+        return checkName(name, result) && checkPage(count, blockMs, result);
+    }
+
+    private static boolean checkPage(final int count, final long blockMs, final Result<?> result) {
         if (count < 1) {
             result.onFailure(Failures.malformed("The count must be positive: count=" + count));
         } else if (blockMs < 0 || blockMs > LeaseLimits.WAIT_MAX_MS) {

@@ -7,8 +7,8 @@ import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.fetch.FetchQuery;
 import io.fencegate.storage.fetch.FetchRules;
+import io.fencegate.storage.session.Session;
 import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -25,10 +25,6 @@ final class Fetch extends PendingRead {
     private int lengthMax;
     private boolean omitsChunks;
     private boolean isConfirming;
-    private long deadlineNs;
-
-    /** Where this is among its session's parked fetches. */
-    int parkedIndex;
 
     private Fetch(final ReadContext context) {
         super(context.newReadPoint());
@@ -76,6 +72,11 @@ final class Fetch extends PendingRead {
         deadlineNs = nowNs + TimeUnit.MILLISECONDS.toNanos(fetch.waitMs());
         isConfirming = (fetch.flags() & FetchModes.LINEARIZABLE) != 0;
         readPoint.require(isConfirming ? ReadPoint.Freshness.ACKNOWLEDGED : ReadPoint.Freshness.LOCAL);
+    }
+
+    @Override
+    Verdict refusalFor(final Session reader) {
+        return context.source.refusalOf(reader, name);
     }
 
     @Override
@@ -131,13 +132,5 @@ final class Fetch extends PendingRead {
     void release() {
         session = null;
         context.freeFetches.push(this);
-    }
-
-    DirectBuffer name() {
-        return name;
-    }
-
-    long deadlineNs() {
-        return deadlineNs;
     }
 }

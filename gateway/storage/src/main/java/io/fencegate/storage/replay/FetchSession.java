@@ -2,6 +2,7 @@ package io.fencegate.storage.replay;
 
 import io.fencegate.codecs.WireTemplates;
 import io.fencegate.codecs.wire.FetchDecoder;
+import io.fencegate.codecs.wire.FetchFeedDecoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.RequestRefusedEncoder;
 import io.fencegate.core.grant.Verdict;
@@ -39,7 +40,7 @@ final class FetchSession implements ReaderProtocol {
     private static final int NO_TEMPLATE = -1;
 
     private final ArrayDeque<PendingRead> ready = new ArrayDeque<>();
-    private final ArrayList<Fetch> parked = new ArrayList<>();
+    private final ArrayList<PendingRead> parked = new ArrayList<>();
     private final FetchDecoder decoder = new FetchDecoder();
     private final ReaderConnection connection;
     private final ReadContext context;
@@ -64,24 +65,29 @@ final class FetchSession implements ReaderProtocol {
         isAdmitted = quota.tryTake();
     }
 
+    /** Returns whether a connection whose first request has a template is one for fetches. */
+    static boolean serves(final int templateId) {
+        return templateId == WireTemplates.FETCH
+                || templateId == FetchFeedDecoder.TEMPLATE_ID
+                || templateId == WireTemplates.LIST_RESOURCES;
+    }
+
     @Override
     public void onRequest(final RequestHeader request, final long nowNs) {
         if (malformedTemplate != NO_TEMPLATE) {
             return;
         }
-        final PendingRead read = request.templateId() == WireTemplates.LIST_RESOURCES
-                ? ListRequest.decode(request, connection.session().permit().rights(), context)
-                : Fetch.decode(request, decoder, this, context, nowNs);
+        final PendingRead read = switch (request.templateId()) {
+            case WireTemplates.LIST_RESOURCES ->
+                ListRequest.decode(request, connection.session().permit().rights(), context);
+            case FetchFeedDecoder.TEMPLATE_ID -> FeedFetch.decode(request, this, context, nowNs);
+            default -> Fetch.decode(request, decoder, this, context, nowNs);
+        };
         if (read == null) {
             malformedTemplate = request.templateId();
             return;
         }
-        read.refusal = isAdmitted ? null : Verdict.OVERLOADED;
-        if (isAdmitted && read instanceof Fetch fetch) {
-            read.refusal = source.refusalOf(connection.session(), fetch.name());
-        } else if (isAdmitted && read instanceof ListRequest list) {
-            read.refusal = list.refusalAt(source.partition());
-        }
+        read.refusal = isAdmitted ? read.refusalFor(connection.session()) : Verdict.OVERLOADED;
         ready.add(read);
     }
 
@@ -185,12 +191,12 @@ final class FetchSession implements ReaderProtocol {
     }
 
     /** Makes a fetch wait for a change with a key. Returns false if too many do. */
-    boolean tryPark(final Fetch fetch, final int key) {
+    boolean tryPark(final PendingRead fetch, final int key) {
         if (parked.size() == PARKED_MAX || !context.parkedFetches.tryTake()) {
             return false;
         }
-        if (parked.isEmpty() || fetch.deadlineNs() - expiryNs < 0) {
-            expiryNs = fetch.deadlineNs();
+        if (parked.isEmpty() || fetch.deadlineNs - expiryNs < 0) {
+            expiryNs = fetch.deadlineNs;
         }
         fetch.parkedIndex = parked.size();
         parked.add(fetch);
@@ -202,13 +208,13 @@ final class FetchSession implements ReaderProtocol {
         connection.onLongPoll();
     }
 
-    void onWake(final Fetch fetch) {
+    void onWake(final PendingRead fetch) {
         unpark(fetch);
         ready.add(fetch);
         connection.activate();
     }
 
-    private void unpark(final Fetch fetch) {
+    private void unpark(final PendingRead fetch) {
         source.waiters().remove(fetch);
         context.parkedFetches.release();
         parked.getLast().parkedIndex = fetch.parkedIndex;
@@ -219,11 +225,11 @@ final class FetchSession implements ReaderProtocol {
         final boolean isServing = source.isServing();
         long waitNs = Long.MAX_VALUE / 2;
         for (int i = parked.size() - 1; i >= 0; i--) {
-            final Fetch fetch = parked.get(i);
-            if (nowNs - fetch.deadlineNs() >= 0 || !isServing) {
+            final PendingRead fetch = parked.get(i);
+            if (nowNs - fetch.deadlineNs >= 0 || !isServing) {
                 onWake(fetch);
             } else {
-                waitNs = Math.min(waitNs, fetch.deadlineNs() - nowNs);
+                waitNs = Math.min(waitNs, fetch.deadlineNs - nowNs);
             }
         }
         expiryNs = nowNs + Math.max(waitNs, EXPIRY_INTERVAL_NS);
@@ -237,7 +243,7 @@ final class FetchSession implements ReaderProtocol {
     @Override
     public void close() {
         while (!parked.isEmpty()) {
-            final Fetch fetch = parked.getLast();
+            final PendingRead fetch = parked.getLast();
             unpark(fetch);
             fetch.release();
         }

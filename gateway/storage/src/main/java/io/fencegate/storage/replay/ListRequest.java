@@ -3,8 +3,8 @@ package io.fencegate.storage.replay;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.ListResourcesDecoder;
 import io.fencegate.core.access.DataRights;
-import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.storage.session.Session;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -13,6 +13,7 @@ final class ListRequest extends PendingRead {
     private final UnsafeBuffer prefix = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer after = new UnsafeBuffer(0, 0);
     private final ListPublisher publisher;
+    private final ReplaySource source;
     private final DataRights allowed;
     private int countMax;
     private int partitionIndex;
@@ -21,6 +22,7 @@ final class ListRequest extends PendingRead {
     private ListRequest(final ReadContext context, final DataRights allowed) {
         super(context.newReadPoint());
         publisher = context.listPublisher;
+        source = context.source;
         this.allowed = allowed;
     }
 
@@ -43,14 +45,14 @@ final class ListRequest extends PendingRead {
         return list.countMax < 0 ? null : list;
     }
 
-    /** Returns why the result would pass for a complete one although it is not, or null. */
-    Verdict refusalAt(final Partition own) {
+    /** Refuses a list whose result would pass for a complete one although it is not. */
+    @Override
+    Verdict refusalFor(final Session reader) {
         final DirectBuffer first = allowed.readableFrom(prefix);
         if (first == null || !publisher.startsWith(first, prefix)) {
             return Verdict.NOT_ALLOWED;
         }
-        final boolean isExpected = own.index() == partitionIndex && own.count() == partitionCount;
-        return isExpected || own.count() == 1 ? null : Verdict.WRONG_PARTITION;
+        return source.refusalAs(partitionIndex, partitionCount);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.fencegate.storage.replay;
 
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.storage.session.Session;
 
 /** A fetch or a list that has not had its response. The replay agent's thread. */
 abstract class PendingRead extends Waiters.Waiter {
@@ -26,9 +27,18 @@ abstract class PendingRead extends Waiters.Waiter {
     /** The bytes of payload that were read for the response, which measures its cost. */
     int lengthRead;
 
+    /** When a wait for records ends. */
+    long deadlineNs;
+
+    /** Where this is among its session's parked fetches. */
+    int parkedIndex;
+
     PendingRead(final ReadPoint readPoint) {
         this.readPoint = readPoint;
     }
+
+    /** Returns why a session may not have this request served here, or null. */
+    abstract Verdict refusalFor(Session reader);
 
     /** Tries to encode the response from the index, which has reached the read point. Throws what the index throws. */
     abstract Outcome respond(long nowNs);

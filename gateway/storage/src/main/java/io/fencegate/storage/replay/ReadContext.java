@@ -1,12 +1,14 @@
 package io.fencegate.storage.replay;
 
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.journal.index.FeedScan;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.storage.eventloop.GatewayCounters;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import org.agrona.BufferUtil;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -23,6 +25,7 @@ final class ReadContext implements AutoCloseable {
     final RecordView record = new RecordView();
     final ReplayPublisher replayPublisher = new ReplayPublisher(message);
     final ArrayDeque<Fetch> freeFetches = new ArrayDeque<>();
+    final ArrayDeque<FeedFetch> freeFeedFetches = new ArrayDeque<>();
     final Quota parkedFetches = new Quota(PARKED_MAX);
 
     /** Only counted, because the trunks limit their streams. */
@@ -35,11 +38,15 @@ final class ReadContext implements AutoCloseable {
     final Barrier barrier;
     final GatewayCounters counters;
     final FetchPublisher fetchPublisher;
+    final FeedPublisher feedPublisher;
     final ListPublisher listPublisher;
     final ReaderWakeUps wakeUps;
 
     /** When a client was last sent records. */
     long recordsSentNs;
+
+    /** Null until the first feed. */
+    private FeedScan feedScan;
 
     /** {@code readersMax} limits both the following replays and the connections for fetches. */
     ReadContext(
@@ -58,7 +65,15 @@ final class ReadContext implements AutoCloseable {
         followingReplays = new Quota(readersMax, used -> counters.readers(GatewayCounter.REPLAYS_FOLLOWING, used));
         fetchConnections = new Quota(readersMax, used -> counters.readers(GatewayCounter.READERS, used));
         fetchPublisher = new FetchPublisher(source, message);
+        feedPublisher = new FeedPublisher(source.index(), message);
         listPublisher = new ListPublisher(source.index(), message);
+    }
+
+    FeedScan feedScan() {
+        if (feedScan == null) {
+            feedScan = new FeedScan(source.index());
+        }
+        return feedScan;
     }
 
     ReadPoint newReadPoint() {
@@ -70,6 +85,6 @@ final class ReadContext implements AutoCloseable {
         final ByteBuffer bytes = message.byteBuffer();
         message.wrap(0, 0);
         BufferUtil.free(bytes);
-        wakeUps.close();
+        CloseHelper.closeAll(feedScan, wakeUps);
     }
 }

@@ -7,7 +7,6 @@ import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.fencegate.codecs.WireLimits;
-import io.fencegate.codecs.WireTemplates;
 import io.fencegate.storage.eventloop.ClientChannel;
 import io.fencegate.storage.eventloop.Handover;
 import io.fencegate.storage.session.Session;
@@ -100,8 +99,7 @@ final class ReaderConnection {
 
     private void onRequest(final RequestHeader received) {
         if (protocol == null) {
-            final int template = received.templateId();
-            protocol = template == WireTemplates.FETCH || template == WireTemplates.LIST_RESOURCES
+            protocol = FetchSession.serves(received.templateId())
                     ? new FetchSession(this, context)
                     : new ReplaySession(this, context);
             // Also for a request that is refused, however late the gateway has read it.

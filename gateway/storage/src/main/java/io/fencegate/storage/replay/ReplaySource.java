@@ -100,8 +100,12 @@ public final class ReplaySource implements AutoCloseable {
             index.stored().closeRemoved();
         }
         if (hasReaders || isBehind || schedule.isDue(nowNs, positionSeen)) {
+            final long positionBefore = index.position();
             // A member that does not lead learns of no confirmations. It has them all before it serves.
             isBehind = index.advance(bounds.isServing() ? bounds.durablePosition() : journal.position());
+            if (index.position() != positionBefore) {
+                waiters.onChange(Waiters.ANY_RECORD);
+            }
         }
         return (isBehind ? 1 : 0) + index.buildMissing();
     }
@@ -129,8 +133,10 @@ public final class ReplaySource implements AutoCloseable {
         }
     }
 
-    Partition partition() {
-        return partition;
+    /** Returns why a client that reads all partitions may not take this gateway for one of them, or null. */
+    Verdict refusalAs(final int partitionIndex, final int partitionCount) {
+        final boolean isExpected = partition.index() == partitionIndex && partition.count() == partitionCount;
+        return isExpected || partition.count() == 1 ? null : Verdict.WRONG_PARTITION;
     }
 
     JournalIndex index() {

@@ -27,6 +27,9 @@ final class Waiters implements IndexListener {
         }
     }
 
+    /** The key of a feed. A name whose hash equals it only causes a needless wake-up. */
+    static final int ANY_RECORD = -1;
+
     private final Int2ObjectHashMap<Waiter> firstByKey = new Int2ObjectHashMap<>();
 
     /** Has the keys that are handles. The negative ones are hashes of names that have no handle yet. */

@@ -1,6 +1,10 @@
 package io.fencegate.client.fetch;
 
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.log.FeedBookmark;
+import io.fencegate.client.log.FeedPage;
 import io.fencegate.client.log.ResourceInfo;
+import io.fencegate.client.session.reader.FeedPosition;
 import io.fencegate.client.session.reader.FetchCursor;
 import io.fencegate.client.session.reader.LogPosition;
 import io.fencegate.client.session.reader.RecordQueue;
@@ -55,6 +59,19 @@ public final class FetchResponseFuzz {
             for (long offset = message.offsetFirst(); records.next(); offset++) {
                 check(records.offset() == offset, "offset=" + records.offset() + " expected=" + offset);
                 check(records.hasNext() || records.isLastOfBatch(), "a batch is torn: offset=" + offset);
+            }
+        }
+
+        @Override
+        public void onFeed(final FeedResponse response) {
+            calls++;
+            try {
+                final FeedPosition after = FeedPosition.of("", List.of(response.mark()));
+                final FeedPage page = new ReceivedPage(List.of(response), after, false).decode();
+                check(page.records().size() <= response.count(), "page=" + page);
+                check(FeedBookmark.parse(page.bookmark().toString()).equals(page.bookmark()), "page=" + page);
+            } catch (final RefusedException damaged) {
+                check(damaged.verdict() == Verdict.CORRUPT_PAYLOAD, damaged.getMessage());
             }
         }
 

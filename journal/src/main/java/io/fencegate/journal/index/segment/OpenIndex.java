@@ -11,20 +11,25 @@ import org.agrona.CloseHelper;
 
 /** The index of a segment while its records are being read. It is reused for the next segment. */
 final class OpenIndex implements SegmentIndex, AutoCloseable {
-    /** By handle. */
+    /** The least distance between two seek points, in bytes. */
+    private static final int SEEK_INTERVAL = 4096;
+
+    /** By key. */
     private final LongArray runs = new LongArray();
 
     /** A run has room for a power of two of entries. When that is full, the run moves to the end. */
     private final LongArray entries = new LongArray();
 
-    /** The handles that have a run. */
-    private final LongArray handles = new LongArray();
+    /** The keys that have a run. */
+    private final LongArray keys = new LongArray();
 
     /** In journal order. */
     private final LongArray bindings = new LongArray();
 
     private final boolean hasOnlyOpens;
     private int entryCount;
+    private int recordCount;
+    private int fileOffsetSeek;
     private long timeFirstNs = Long.MAX_VALUE;
     private long timeLastNs = Long.MIN_VALUE;
 
@@ -44,8 +49,19 @@ final class OpenIndex implements SegmentIndex, AutoCloseable {
         if (hasOnlyOpens) {
             return;
         }
+        if (recordCount == 0 || fileOffset - fileOffsetSeek >= SEEK_INTERVAL) {
+            fileOffsetSeek = fileOffset;
+            addEntry(RunKeys.SEEK_POINTS, fileOffset, recordCount);
+        }
+        recordCount++;
+        if (SegmentRun.isReset(record)) {
+            addEntry(RunKeys.ofResets(record.handle()), fileOffset, 0);
+        }
         if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
-            addEntry(record.handle(), fileOffset, record.bytes().capacity());
+            addWrite(
+                    RunKeys.ofWrites(record.handle()),
+                    fileOffset,
+                    record.bytes().capacity());
         } else if (record.kind() == RecordView.Kind.FENCE_RAISED) {
             bindings.add(pair(BindingKeys.ofName(record.bytes()), fileOffset));
         } else if (record.kind() == RecordView.Kind.FENCE_RECLAIMED) {
@@ -53,17 +69,22 @@ final class OpenIndex implements SegmentIndex, AutoCloseable {
         }
     }
 
-    private void addEntry(final int handle, final int fileOffset, final int payloadLength) {
-        runs.growTo(handle + 1);
-        final long run = runs.get(handle);
+    private void addWrite(final int key, final int fileOffset, final int payloadLength) {
+        final long run = run(key);
+        final int lengthBefore = low(run) == 0 ? 0 : low(entries.get(high(run) + low(run) - 1));
+        addEntry(key, fileOffset, lengthBefore + payloadLength);
+    }
+
+    private void addEntry(final int key, final int fileOffset, final int value) {
+        runs.growTo(key + 1);
+        final long run = runs.get(key);
         final int count = low(run);
         final int start = (count & count - 1) == 0 ? move(high(run), count) : high(run);
         if (count == 0) {
-            handles.add(handle);
+            keys.add(key);
         }
-        final int lengthBefore = count == 0 ? 0 : low(entries.get(start + count - 1));
-        entries.set(start + count, pair(fileOffset, lengthBefore + payloadLength));
-        runs.set(handle, pair(start, count + 1));
+        entries.set(start + count, pair(fileOffset, value));
+        runs.set(key, pair(start, count + 1));
         entryCount++;
     }
 
@@ -77,8 +98,8 @@ final class OpenIndex implements SegmentIndex, AutoCloseable {
     }
 
     @Override
-    public long run(final int handle) {
-        return handle < runs.size() ? runs.get(handle) : 0;
+    public long run(final int key) {
+        return key < runs.size() ? runs.get(key) : 0;
     }
 
     @Override
@@ -121,20 +142,20 @@ final class OpenIndex implements SegmentIndex, AutoCloseable {
 
     /** Returns this index in the layout of {@link SealedIndex}, and empties it. The caller closes the result. */
     LongArray seal(final IndexedSegment segment) {
-        final long[] sortedHandles = sorted(handles);
-        final LongArray words = SealedIndex.header(segment, sortedHandles.length, bindings.size(), entryCount);
+        final long[] sortedKeys = sorted(keys);
+        final LongArray words = SealedIndex.header(segment, sortedKeys.length, bindings.size(), entryCount);
         words.add(timeFirstNs);
         words.add(timeLastNs);
         int start = 0;
-        for (final long handle : sortedHandles) {
-            words.add(pair((int) handle, start));
-            start += low(runs.get((int) handle));
+        for (final long key : sortedKeys) {
+            words.add(pair((int) key, start));
+            start += low(runs.get((int) key));
         }
         for (final long binding : sorted(bindings)) {
             words.add(binding);
         }
-        for (final long handle : sortedHandles) {
-            final long run = runs.get((int) handle);
+        for (final long key : sortedKeys) {
+            final long run = runs.get((int) key);
             for (int i = 0; i < low(run); i++) {
                 words.add(entries.get(high(run) + i));
             }
@@ -151,13 +172,14 @@ final class OpenIndex implements SegmentIndex, AutoCloseable {
     }
 
     void clear() {
-        for (int i = 0; i < handles.size(); i++) {
-            runs.set((int) handles.get(i), 0);
+        for (int i = 0; i < keys.size(); i++) {
+            runs.set((int) keys.get(i), 0);
         }
-        handles.clear();
+        keys.clear();
         entries.clear();
         bindings.clear();
         entryCount = 0;
+        recordCount = 0;
         timeFirstNs = Long.MAX_VALUE;
         timeLastNs = Long.MIN_VALUE;
     }
@@ -166,6 +188,6 @@ final class OpenIndex implements SegmentIndex, AutoCloseable {
     @Override
     public void close() {
         clear();
-        CloseHelper.closeAll(runs, entries, handles, bindings);
+        CloseHelper.closeAll(runs, entries, keys, bindings);
     }
 }

@@ -41,6 +41,11 @@ final class RecordWindow implements AutoCloseable {
         this.files = files;
     }
 
+    /** Returns a window on the same open files, with a buffer of its own. */
+    RecordWindow another() {
+        return new RecordWindow(files);
+    }
+
     /** Reads the record at a file offset if the buffer has all of it intact. */
     boolean tryBuffered(final IndexedSegment from, final long fileOffset, final RecordView record) {
         final int length = lengthAt(from, fileOffset);

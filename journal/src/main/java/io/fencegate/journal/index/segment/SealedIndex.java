@@ -12,9 +12,9 @@ import java.io.IOException;
  * <pre>
  *   0 magic   1 journalId   2 generation   3 segment | salt   4 first position   5 last position
  *   6 number of runs   7 number of bindings   8 number of entries   9 earliest time   10 latest time
- *   runs       handle | index of its first entry      sorted by handle
+ *   runs       key | index of its first entry         sorted by key
  *   bindings   key | file offset                      sorted, as signed numbers
- *   entries    file offset | payload bytes so far     run by run
+ *   entries    file offset | value                    run by run
  * </pre>
  */
 final class SealedIndex implements SegmentIndex, AutoCloseable {
@@ -106,9 +106,9 @@ final class SealedIndex implements SegmentIndex, AutoCloseable {
     }
 
     @Override
-    public long run(final int handle) {
-        final int at = firstAtLeast(pair(handle, 0), RUNS, bindingsStart);
-        if (at == bindingsStart || high(word(at)) != handle) {
+    public long run(final int key) {
+        final int at = firstAtLeast(pair(key, 0), RUNS, bindingsStart);
+        if (at == bindingsStart || high(word(at)) != key) {
             return 0;
         }
         final int start = low(word(at));

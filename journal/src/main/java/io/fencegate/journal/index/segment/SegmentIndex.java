@@ -3,13 +3,13 @@ package io.fencegate.journal.index.segment;
 /**
  * The index of one segment. Its values are pairs of 32-bit numbers, each packed into a long.
  *
- * <p>An <i>entry</i> is an accepted write: its file offset, and the payload bytes of its handle up to and including it.
- * A <i>run</i> is the entries of one handle, in journal order. A <i>binding</i> is a record that may give a handle a
- * name or a sender, or take it away: its key, and its file offset.
+ * <p>An <i>entry</i> is a record's file offset and a value. A <i>run</i> is the entries with one of the {@link RunKeys},
+ * in journal order. A <i>binding</i> is a record that may give a handle a name or a sender, or take it away: its key,
+ * and its file offset.
  */
 public interface SegmentIndex {
-    /** Returns the index of a handle's first entry and the number of its entries, or 0 if it has none. */
-    long run(int handle);
+    /** Returns the index of a run's first entry and the number of its entries, or 0 if it has none. */
+    long run(int key);
 
     /** Returns an entry. */
     long entry(int index);

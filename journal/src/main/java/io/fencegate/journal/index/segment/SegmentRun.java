@@ -7,8 +7,8 @@ import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
 
 /**
- * A reusable view of one handle's accepted writes in one segment, numbered from 0. It is valid until the index next
- * does work. Any method may throw {@link IndexPendingException}.
+ * A reusable view of one handle's accepted writes, or its resets, in one segment, numbered from 0. It is valid until the
+ * index next does work. Any method may throw {@link IndexPendingException}.
  */
 public final class SegmentRun {
     /** More than a write's length without its payload. */
@@ -28,9 +28,25 @@ public final class SegmentRun {
         this.catalog = catalog;
     }
 
+    /** Returns whether a record sets its handle's next offset: a deletion, a reclaim or an assignment. */
+    public static boolean isReset(final RecordView record) {
+        return record.isDeletion()
+                || record.kind() == RecordView.Kind.FENCE_RECLAIMED
+                || record.kind() == RecordView.Kind.OFFSETS_ASSIGNED && !record.isNumbering();
+    }
+
     public SegmentRun load(final IndexedSegment newSegment, final int newHandle) {
+        return load(newSegment, newHandle, RunKeys.ofWrites(newHandle));
+    }
+
+    /** Loads a handle's resets, which can be counted and {@linkplain #readReset read}. */
+    public SegmentRun loadResets(final IndexedSegment newSegment, final int newHandle) {
+        return load(newSegment, newHandle, RunKeys.ofResets(newHandle));
+    }
+
+    private SegmentRun load(final IndexedSegment newSegment, final int newHandle, final int key) {
         index = catalog.indexOf(newSegment);
-        final long run = index.run(newHandle);
+        final long run = index.run(key);
         segment = newSegment;
         handle = newHandle;
         start = high(run);
@@ -77,15 +93,26 @@ public final class SegmentRun {
     public void read(final int number, final int end, final RecordView record) {
         final RecordWindow window = catalog.window();
         final int fileOffset = fileOffsetOf(number);
-        String defect = window.tryBuffered(segment, fileOffset, record)
+        final String defect = window.tryBuffered(segment, fileOffset, record)
                 ? null
                 : window.read(segment, fileOffset, aheadLength(number, end), record);
-        if (defect == null && (record.kind() != RecordView.Kind.WRITE_ACCEPTED || record.handle() != handle)) {
-            defect = "the index names another record";
-        }
-        if (defect != null) {
+        check(defect, record.kind() == RecordView.Kind.WRITE_ACCEPTED && record.handle() == handle, fileOffset);
+    }
+
+    /** Reads and verifies a reset, and returns its file offset. */
+    public int readReset(final int number, final RecordView record) {
+        final int fileOffset = fileOffsetOf(number);
+        final String defect = catalog.window().read(segment, fileOffset, 0, record);
+        check(defect, isReset(record) && record.handle() == handle, fileOffset);
+        return fileOffset;
+    }
+
+    private void check(final String defect, final boolean isExpected, final int fileOffset) {
+        if (defect != null || !isExpected) {
             throw new JournalCorruptException(
-                    segment.file().toString(), segment.positionFirst(), defect + ": fileOffset=" + fileOffset);
+                    segment.file().toString(),
+                    segment.positionFirst(),
+                    (defect == null ? "the index names another record" : defect) + ": fileOffset=" + fileOffset);
         }
     }
 

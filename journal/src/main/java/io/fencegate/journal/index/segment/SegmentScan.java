@@ -15,6 +15,7 @@ final class SegmentScan {
     private long fileOffset;
     private long fileOffsetPeeked;
     private long position;
+    private long positionStart;
     private int crc;
     private int recordLength;
     private String defect;
@@ -24,9 +25,15 @@ final class SegmentScan {
     }
 
     void start(final IndexedSegment scanned) {
+        startAt(scanned, scanned.start().fileOffset(), scanned.positionFirst());
+    }
+
+    /** Starts before the record that has a file offset and a position. */
+    void startAt(final IndexedSegment scanned, final long fileOffsetFirst, final long positionFirst) {
         segment = scanned;
-        fileOffset = scanned.start().fileOffset();
-        position = scanned.positionFirst() - 1;
+        fileOffset = fileOffsetFirst;
+        position = positionFirst - 1;
+        positionStart = position;
         recordLength = RECORD_LENGTH_GUESS;
     }
 
@@ -49,7 +56,7 @@ final class SegmentScan {
         defect = window.tryBuffered(segment, fileOffset, record)
                 ? null
                 : window.read(segment, fileOffset, (positionLimit - position) * recordLength, record);
-        final boolean isFirst = position < segment.positionFirst();
+        final boolean isFirst = position == positionStart;
         if (defect == null && (record.position() != position + 1 || !isFirst && record.previousCrc() != crc)) {
             defect = "the record does not follow the previous one";
         }

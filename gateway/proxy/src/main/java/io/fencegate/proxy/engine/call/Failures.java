@@ -53,7 +53,8 @@ public final class Failures {
             case UnsafeTrimException _ ->
                 "The resource is a replicated log, and a new standby could not start after this trim: "
                         + cause.details() + ". Let its holder take a snapshot, trim before safeOffset, or add FORCE.";
-            case HistoryTrimmedException _ ->
+            case HistoryTrimmedException trimmed
+            when trimmed.firstOffset() >= 0 ->
                 "The offset is below the resource's first offset: " + cause.details()
                         + ". FG.READ with the word first as its offset returns what is left.";
             case StaleTokenException stale
