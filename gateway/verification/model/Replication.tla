@@ -13,9 +13,10 @@
 (* Clients may repeat any request at any time, at any member that believes *)
 (* it leads. There is one resource: writes carry the old token, and "open" *)
 (* raises the fence above it. Each request is one log entry, which is also *)
-(* its barrier. Snapshots, log purge and unsynced journal tails are left   *)
-(* to the simulator. The cluster's first acknowledged entry has no record, *)
-(* and the model starts after it.                                          *)
+(* its barrier. A "round" is a read that appends nothing; a "read" has an  *)
+(* entry, as in a cluster with a member of 0.5.0. Snapshots, log purge and *)
+(* unsynced journal tails are left to the simulator. The cluster's first   *)
+(* acknowledged entry has no record, and the model starts after it.        *)
 (*                                                                         *)
 (* The sequencer shares the rules for confirmations, restarts and seeding. *)
 (* Read a record as a command. It has no journal that outlives a restart,  *)
@@ -27,7 +28,7 @@ EXTENDS Integers, Sequences, FiniteSets, TLC
 
 CONSTANTS
     Members,
-    Requests,     \* a subset of {"write", "open", "read"}
+    Requests,     \* a subset of {"write", "open", "read", "round"}
     TermMax,      \* elections
     EntriesMax,   \* log entries that all leaders together append
     CrashesMax,   \* restarts of a member
@@ -44,6 +45,7 @@ VARIABLES
     journal,      \* per member: the records on its disk
     decided,      \* per serving leader: its journal and its uncommitted records
     confirmed,    \* per leader and member: the confirmed length of the log
+    round,        \* the read that waits for a round, and the members that have answered
     goal,         \* per wiped member: what its copy of the log has to reach
     acked,        \* the longest history on which a response was based
     ackedTerm,    \* the highest term in which a response was sent
@@ -53,7 +55,7 @@ VARIABLES
 raft == <<log, logTerm, voteTerm>>
 service == <<applied, logged, journal>>
 observed == <<acked, ackedTerm, isStale>>
-vars == <<raft, role, service, decided, confirmed, goal, observed, used>>
+vars == <<raft, role, service, decided, confirmed, round, goal, observed, used>>
 
 Symmetry == Permutations(Members)
 
@@ -68,6 +70,7 @@ IsMajority(set) == 2 * Cardinality(set) > Cardinality(Members)
 \* A record is its own fingerprint: the term stands for its timestamp.
 NoRecord == [request |-> "none", term |-> 0]
 Start == [position |-> 0, fingerprint |-> NoRecord]
+NoRound == [leaders |-> {}, history |-> <<>>, isStale |-> FALSE, answered |-> {}]
 NoGoal == [logTerm |-> 0, length |-> 0, voteTerm |-> 0]
 At(records, position) == IF position = 0 THEN NoRecord ELSE records[position]
 Has(records, request) == \E record \in Range(records) : record.request = request
@@ -95,6 +98,7 @@ Init ==
     /\ journal = [m \in Members |-> <<>>]
     /\ decided = [m \in Members |-> <<>>]
     /\ confirmed = [l \in Members |-> [m \in Members |-> 0]]
+    /\ round = NoRound
     /\ goal = [m \in Members |-> NoGoal]
     /\ acked = <<>>
     /\ ackedTerm = 0
@@ -232,11 +236,12 @@ IsConfirmed(l, index) ==
     \/ IsMajority({l} \cup {m \in Members : confirmed[l][m] >= index})
     \/ Broken = "confirmations"
 
+\* The entries of its own term that a leader may acknowledge.
+Acknowledgeable(l) == {index \in (EndOfTerm(l, logTerm[l] - 1) + 1)..applied[l] : IsConfirmed(l, index)}
+
 Acknowledge(l) ==
     /\ role[l] = "serving"
-    /\ \E index \in (EndOfTerm(l, logTerm[l] - 1) + 1)..applied[l] :
-        /\ IsConfirmed(l, index)
-        /\ Respond(l, Prefix(decided[l], End(log[l][index])), log[l][index].isStale)
+    /\ \E index \in Acknowledgeable(l) : Respond(l, Prefix(decided[l], End(log[l][index])), log[l][index].isStale)
 
 \* What a leader has acknowledged is committed, but may not be the latest.
 ReadWithoutBarrier(l) ==
@@ -258,6 +263,42 @@ Confirmations ==
 Confirm ==
     confirmed' = [l \in Members |-> [m \in Members |->
         IF role'[l] = "serving" THEN Max(confirmed[l][m], Confirmations'[l][m]) ELSE 0]]
+
+-----------------------------------------------------------------------------
+(* Reads without a log entry: Rounds. One read at a time is enough here.   *)
+
+\* A read reports at least what its leader has acknowledged, and at most what it has decided.
+StartRound(l) ==
+    /\ "round" \in Requests /\ round = NoRound /\ role[l] = "serving"
+    /\ Acknowledgeable(l) # {} \/ Broken = "entry before the first round"
+    /\ \E length \in MaxOf({0} \cup {End(log[l][index]) : index \in Acknowledgeable(l)})..Len(decided[l]) :
+        round' = [
+            leaders |-> {l},
+            history |-> Prefix(decided[l], length),
+            isStale |-> ~IsPrefix(acked, Prefix(decided[l], length)),
+            answered |-> {l} \cup {m \in Members : Broken = "answers after the request" /\ confirmed[l][m] > 0}]
+    /\ UNCHANGED <<raft, role, service, decided, confirmed, goal, observed, used>>
+
+\* An answer depends on nothing that the member has recorded or applied. The leader may get it at any later time.
+Answer(m, l) ==
+    /\ l \in round.leaders /\ ~IsMajority(round.answered)
+    /\ (logTerm[m] = logTerm[l] /\ voteTerm[m] <= logTerm[l]) \/ Broken = "terms of an answer"
+    /\ round' = [round EXCEPT !.answered = @ \cup {m}]
+    /\ UNCHANGED <<raft, role, service, decided, confirmed, goal, observed, used>>
+
+FinishRound(l) ==
+    /\ l \in round.leaders /\ IsMajority(round.answered)
+    /\ \/ round.history = <<>>
+       \/ \E index \in Acknowledgeable(l) : End(log[l][index]) >= Len(round.history)
+       \/ Broken = "records of a read are acknowledged"
+    /\ Respond(l, round.history, round.isStale)
+    /\ round' = NoRound
+    /\ UNCHANGED confirmed
+
+RoundStep == \E l \in Present : StartRound(l) \/ FinishRound(l) \/ \E m \in Present : Answer(m, l)
+
+\* A leader that steps down drops its responses.
+KeepRound == round' = IF \E l \in round.leaders : role'[l] = "serving" THEN round ELSE NoRound
 
 -----------------------------------------------------------------------------
 (* Faults, and seeding                                                     *)
@@ -292,11 +333,11 @@ Step ==
     \/ \E m \in Present :
         \/ \E voters \in SUBSET Present : Elect(m, voters)
         \/ \E l \in Present : Follow(m, l)
-        \/ \E request \in Requests : Decide(m, request)
+        \/ \E request \in Requests \ {"round"} : Decide(m, request)
         \/ Apply(m) \/ Serve(m) \/ Acknowledge(m) \/ ReadWithoutBarrier(m) \/ Crash(m) \/ Wipe(m)
     \/ \E m, l \in Members : Seed(m, l)
 
-Next == Step /\ Confirm
+Next == (Step /\ Confirm /\ KeepRound) \/ RoundStep
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------

@@ -276,7 +276,7 @@ public final class ClusterNode implements AutoCloseable {
         archive = Archive.launch(idleStrategies.archive(contexts.archive(this::onDamagedFrame)));
         ClientTimeouts.preventCrash(archive);
         hosted.onDriverLaunched(this);
-        idleStrategies.adaptTo(hosted::serviceSignal, hosted::runsDriver);
+        idleStrategies.adaptTo(hosted::serviceSignal, hosted::runsDriver, hosted::awaitsRound);
         maintenance = newMaintenanceAgent();
         maintenanceRunner = new AgentRunner(maintenanceIdleStrategy(), errors, null, maintenance);
         if (isMembershipConfirmed) {

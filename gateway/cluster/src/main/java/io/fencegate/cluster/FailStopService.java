@@ -91,6 +91,7 @@ public final class FailStopService implements ClusteredService {
             final Header header) {
         try {
             service.onSessionMessage(session, timestamp, buffer, offset, length, header);
+            progress.onMessage();
         } catch (final Throwable t) {
             throw stopped("onSessionMessage", t);
         }

@@ -50,6 +50,14 @@ public interface HostedService extends ServiceHooks {
     }
 
     /**
+     * Returns whether the service waits for a round that it may soon have to repeat. Its thread asks before each sleep
+     * under the idle policy {@code WAKE}.
+     */
+    default boolean awaitsRound() {
+        return false;
+    }
+
+    /**
      * Returns whether the consensus thread may run the service's duty cycle, under the idle policy {@code WAKE}. It does
      * so in a cluster of one, and if the log is not synced. The service must then need no particular thread, and get all
      * its work from the log.

@@ -15,6 +15,7 @@ import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
 import io.fencegate.cluster.membership.StatusExchange;
 import io.fencegate.cluster.quorum.Confirmations;
 import io.fencegate.cluster.quorum.QuorumState;
+import io.fencegate.cluster.quorum.RoundSender;
 import io.fencegate.replica.service.DiskWatch;
 import io.fencegate.replica.service.LimitsFile;
 import io.fencegate.replica.service.LogAuthenticator;
@@ -51,9 +52,16 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
     private HostedReplica(final MemberConfig config, final NodeListener listener, final String journalDefect) {
         this.config = config;
         final int memberId = config.node().memberId();
+        final QuorumState quorum = new QuorumState();
         memberContext = new MemberContext(
                 config.gateway(),
-                new QuorumState(),
+                quorum,
+                aeron -> new RoundSender(
+                        aeron,
+                        node.consensusEndpoints(),
+                        memberId,
+                        config.node().consensusStreamId(),
+                        quorum),
                 new LogAuthenticator(),
                 new DiskWatch(config.gateway().journal()),
                 new LimitsFile(
@@ -121,6 +129,11 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
     @Override
     public boolean runsDriver() {
         return false;
+    }
+
+    @Override
+    public boolean awaitsRound() {
+        return service.awaitsRound();
     }
 
     @Override

@@ -28,6 +28,7 @@ final class MetricHelp {
             entry("commitPendingNs", "Time for which a log entry has been awaiting its commit, in nanoseconds."),
             entry("leadershipTerm", "Current Raft leadership term."),
             entry("elections", "Elections that this node took part in."),
+            entry("logEntries", "Raft log entries with a command or a batch of records that this node has applied."),
             entry("positionCommitted", "Committed log position, in bytes."),
             entry("positionSnapshot", "Log position of this node's newest snapshot, or -1 if it has none."),
             entry("positionLogStart", "First log position that this node retains, in bytes."),

@@ -11,11 +11,12 @@ import java.util.Map;
 /** Reads the counters that a sequencer node and a gateway member both have, under the same names. Stateless. */
 final class RaftCounters {
     static final List<String> MONOTONIC =
-            List.of("elections", "snapshotsFailed", "strangersHeard", "datagramsDropped", "errors");
+            List.of("elections", "logEntries", "snapshotsFailed", "strangersHeard", "datagramsDropped", "errors");
     private static final Map<Integer, String> NUMBERS = Map.ofEntries(
             Map.entry(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID, "leadershipTerm"),
             Map.entry(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID, "elections"),
             Map.entry(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID, "positionCommitted"),
+            Map.entry(MaintenanceCounters.LOG_ENTRIES_TYPE_ID, "logEntries"),
             Map.entry(MaintenanceCounters.SNAPSHOT_POSITION_TYPE_ID, "positionSnapshot"),
             Map.entry(MaintenanceCounters.SNAPSHOTS_FAILED_TYPE_ID, "snapshotsFailed"),
             Map.entry(MaintenanceCounters.LOG_START_TYPE_ID, "positionLogStart"),

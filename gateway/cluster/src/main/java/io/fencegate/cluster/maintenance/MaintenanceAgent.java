@@ -246,7 +246,11 @@ public final class MaintenanceAgent implements Agent {
                 nowMs,
                 consensus == null ? null : new RaftState(extent.end(), localLog.lastTermId(), own.candidateTermId()));
         announcements.send(progress.announce(), nowMs);
-        counters.publish(extent, snapshots.failures(), members.activeMembers(nowMs));
+        counters.publish(
+                extent,
+                snapshots.failures(),
+                members.activeMembers(nowMs),
+                control.progress().messages());
         counters.publishErrors(control.errors(), exchange.refused() + foreignStatuses, control.datagramsDropped());
         if (consensus == null) {
             return join(nowMs, own);

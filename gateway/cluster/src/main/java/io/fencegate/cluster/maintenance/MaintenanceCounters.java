@@ -38,6 +38,9 @@ public final class MaintenanceCounters {
     /** Datagrams that failed the checks of sealing. */
     public static final int DATAGRAMS_DROPPED_TYPE_ID = 5293;
 
+    /** Log entries with a command or a batch of records that the service has applied. */
+    public static final int LOG_ENTRIES_TYPE_ID = 5295;
+
     /** The offset of the member ID in a key. */
     public static final int MEMBER_ID_OFFSET = 0;
 
@@ -55,6 +58,7 @@ public final class MaintenanceCounters {
     private final Counter foreignStatuses;
     private final Counter errors;
     private final Counter datagramsDropped;
+    private final Counter logEntries;
 
     MaintenanceCounters(final Aeron aeron, final String role, final int memberId, final int members) {
         this.role = role;
@@ -68,10 +72,12 @@ public final class MaintenanceCounters {
         foreignStatuses = add(FOREIGN_STATUSES_TYPE_ID, "strangers heard");
         errors = add(ERRORS_TYPE_ID, "errors");
         datagramsDropped = add(DATAGRAMS_DROPPED_TYPE_ID, "datagrams dropped");
+        logEntries = add(LOG_ENTRIES_TYPE_ID, "log entries");
         add(MEMBERS_TYPE_ID, "members").setRelease(members);
     }
 
-    void publish(final LogPositions log, final long failures, final int activeMemberCount) {
+    void publish(final LogPositions log, final long failures, final int activeMemberCount, final long entries) {
+        logEntries.setRelease(entries);
         snapshotNewest.setRelease(log.snapshotNewest());
         snapshotsFailed.setRelease(failures);
         logStart.setRelease(log.start());

@@ -10,6 +10,7 @@ public final class ServiceProgress {
     private final Map<Long, SessionPrincipal> principals = new ConcurrentHashMap<>();
     private final AtomicLong dutyCycles = new AtomicLong();
     private final AtomicLong positionApplied = new AtomicLong();
+    private final AtomicLong messages = new AtomicLong();
 
     /** Records a duty cycle and the log position at its end. */
     public void onDutyCycle(final long position) {
@@ -20,6 +21,16 @@ public final class ServiceProgress {
     /** Records the log position after an entry. */
     public void onApplied(final long position) {
         positionApplied.lazySet(position);
+    }
+
+    /** Counts a log entry with a session's message. */
+    public void onMessage() {
+        messages.lazySet(messages.get() + 1);
+    }
+
+    /** {@return the number of such entries so far} */
+    public long messages() {
+        return messages.get();
     }
 
     /** {@return the number of duty cycles so far} */

@@ -18,6 +18,9 @@ import org.agrona.MutableDirectBuffer;
  *  | format | memberId | flags | logTerm | voteTerm | logPosition | (see above) | resources | nameBytes | syncNs |
  *  +--------+----------+-------+---------+----------+-------------+-------------+-----------+-----------+--------+
  * </pre>
+ *
+ * <p>A round and its answer have another format, which release 0.5.0 ignores. They end after {@code logPosition}, which
+ * holds the round's number.
  */
 final class ConfirmationDescriptor {
     static final int LENGTH = 32;
@@ -37,7 +40,11 @@ final class ConfirmationDescriptor {
     /** From a follower: it has started from a snapshot of this term, and no majority is known to have compared. */
     static final int CANNOT_COMPARE_FLAG = 32;
 
+    /** From a follower: it answers rounds. */
+    static final int ROUNDS_FLAG = 64;
+
     private static final int FORMAT = 0x4647_0101;
+    private static final int ROUND_FORMAT = 0x4647_0102;
     private static final int MEMBER_ID_OFFSET = 4;
     private static final int FLAGS_OFFSET = 6;
     private static final int LOG_TERM_OFFSET = 8;
@@ -64,6 +71,22 @@ final class ConfirmationDescriptor {
         buffer.putLong(LOG_TERM_OFFSET, logTerm, LITTLE_ENDIAN);
         buffer.putLong(VOTE_TERM_OFFSET, voteTerm, LITTLE_ENDIAN);
         buffer.putLong(LOG_POSITION_OFFSET, logPosition, LITTLE_ENDIAN);
+    }
+
+    /** Encodes a round, with {@link #LEADER_FLAG}, or else its answer. */
+    static void encodeRound(
+            final MutableDirectBuffer buffer,
+            final int memberId,
+            final int flags,
+            final long logTerm,
+            final long voteTerm,
+            final long round) {
+        encode(buffer, memberId, flags, logTerm, voteTerm, round);
+        buffer.putInt(0, ROUND_FORMAT, LITTLE_ENDIAN);
+    }
+
+    static long round(final DirectBuffer buffer, final int offset) {
+        return logPosition(buffer, offset);
     }
 
     static void fingerprint(final MutableDirectBuffer buffer, final long fingerprint) {
@@ -113,7 +136,13 @@ final class ConfirmationDescriptor {
     }
 
     static boolean isValid(final DirectBuffer buffer, final int offset, final int length, final int members) {
-        return length >= LENGTH && buffer.getInt(offset, LITTLE_ENDIAN) == FORMAT && memberId(buffer, offset) < members;
+        return length >= LENGTH
+                && (buffer.getInt(offset, LITTLE_ENDIAN) == FORMAT || isRound(buffer, offset))
+                && memberId(buffer, offset) < members;
+    }
+
+    static boolean isRound(final DirectBuffer buffer, final int offset) {
+        return buffer.getInt(offset, LITTLE_ENDIAN) == ROUND_FORMAT;
     }
 
     /** Since 0.5.0 only the refusal of a stale leader, whose vote is of a later term, lacks a field. */

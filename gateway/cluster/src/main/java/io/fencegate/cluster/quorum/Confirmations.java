@@ -6,6 +6,7 @@ import static io.fencegate.cluster.quorum.ConfirmationDescriptor.DIFFERS_FLAG;
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.LEADER_FLAG;
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.LOW_ON_SPACE_FLAG;
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.OFFSETS_FLAG;
+import static io.fencegate.cluster.quorum.ConfirmationDescriptor.ROUNDS_FLAG;
 
 import io.aeron.Aeron;
 import io.aeron.Subscription;
@@ -33,6 +34,7 @@ import org.agrona.concurrent.status.CountersReader;
 /**
  * Exchanges confirmations for the {@link QuorumTracker}. The leader announces itself, and each follower reports how
  * much of that leader's log it has recorded. A report is sent together with Aeron's own, so it adds no round trip.
+ * A follower also answers the rounds of a {@link RoundSender}, whatever it has recorded.
  *
  * <p>Runs at the end of each duty cycle of the consensus module, so a member cannot vote between reading its state and
  * reporting it. Its streams are closed with that module's Aeron client. Does not allocate while a term lasts.
@@ -44,6 +46,7 @@ public final class Confirmations implements LongConsumer {
     private static final long HEARTBEAT_MS = 100;
     private static final int FRAGMENT_LIMIT = 64;
     private static final int NO_MEMBER = -1;
+    private static final int FEATURES = OFFSETS_FLAG | ROUNDS_FLAG;
 
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[ConfirmationDescriptor.FULL_LENGTH]);
     private final FragmentHandler onFragment = this::onFragment;
@@ -77,6 +80,7 @@ public final class Confirmations implements LongConsumer {
     private long sentFingerprint;
     private long heartbeatMs;
     private long cycleMs;
+    private long followedTerm = QuorumTracker.NO_TERM;
 
     /**
      * Creates the exchange; its streams are added in the first duty cycle.
@@ -136,6 +140,7 @@ public final class Confirmations implements LongConsumer {
         final boolean isLeader = isJoined && consensus.clusterNodeRoleCounter().get() == Cluster.Role.LEADER.code();
         final long term = consensus.leadershipTermIdCounter().get();
         final long leadingTerm = isLeader ? term : QuorumTracker.NO_TERM;
+        followedTerm = isJoined && !isLeader ? term : QuorumTracker.NO_TERM;
         final boolean isHeartbeatDue = nowMs >= heartbeatMs || tracker.term() != leadingTerm;
         if (tracker.term() != leadingTerm) {
             tracker.onTerm(leadingTerm);
@@ -167,11 +172,14 @@ public final class Confirmations implements LongConsumer {
         }
     }
 
+    /** Returns the stream of the same epoch as Aeron's consensus stream. */
+    static int streamId(final int consensusStreamId) {
+        return STREAM_ID + consensusStreamId - ConsensusModule.Configuration.consensusStreamId();
+    }
+
     private void addStreams() {
         final Aeron aeron = consensus.aeron();
-        // Both streams are of the same epoch.
-        final int streamId =
-                STREAM_ID + consensus.consensusStreamId() - ConsensusModule.Configuration.consensusStreamId();
+        final int streamId = streamId(consensus.consensusStreamId());
         subscription = aeron.addSubscription("aeron:udp?endpoint=" + endpoints.get(memberId), streamId);
         final PeerStream self =
                 new PeerStream(consensus.aeron(), endpoints.get(memberId), consensus.consensusStreamId());
@@ -197,7 +205,7 @@ public final class Confirmations implements LongConsumer {
         for (int member = 0; member < peers.length; member++) {
             final long refusedTerm = staleLeaders.takeRefusedTerm(member);
             if (refusedTerm != QuorumTracker.NO_TERM && refusedTerm < voteTerm() && peers[member] != null) {
-                ConfirmationDescriptor.encode(message, memberId, OFFSETS_FLAG, refusedTerm, voteTerm(), 0);
+                ConfirmationDescriptor.encode(message, memberId, FEATURES, refusedTerm, voteTerm(), 0);
                 peers[member].trySend(message, ConfirmationDescriptor.LENGTH, nowMs);
             }
         }
@@ -243,7 +251,7 @@ public final class Confirmations implements LongConsumer {
         state.onLeaderCommit(leaderCommit);
         final long recorded = hasLeadersLog(term) ? recordedPosition(isHeartbeatDue || sentPosition == 0) : 0;
         if (recorded > sentPosition || isHeartbeatDue) {
-            final int flags = OFFSETS_FLAG
+            final int flags = FEATURES
                     | (isLowOnSpace.getAsBoolean() ? LOW_ON_SPACE_FLAG : 0)
                     | (state.differsFromLeader(term) ? DIFFERS_FLAG : 0)
                     | (cannotCompare(term) ? CANNOT_COMPARE_FLAG : 0);
@@ -304,6 +312,10 @@ public final class Confirmations implements LongConsumer {
         if (sender == memberId) {
             return;
         }
+        if (ConfirmationDescriptor.isRound(buffer, offset)) {
+            onRound(sender, logTerm, buffer, offset);
+            return;
+        }
         if (ConfirmationDescriptor.isOfEarlierRelease(buffer, offset, length)) {
             refuseEarlierRelease(sender);
             return;
@@ -312,27 +324,7 @@ public final class Confirmations implements LongConsumer {
             onLimits(buffer, offset, length);
         }
         if (!ConfirmationDescriptor.hasFlag(buffer, offset, LEADER_FLAG)) {
-            final long senderVoteTerm = ConfirmationDescriptor.voteTerm(buffer, offset);
-            if (senderVoteTerm > logTerm) {
-                refuserId = sender;
-                refuserVoteTerm = senderVoteTerm;
-            }
-            tracker.onConfirmation(
-                    sender,
-                    logTerm,
-                    senderVoteTerm,
-                    ConfirmationDescriptor.logPosition(buffer, offset),
-                    ConfirmationDescriptor.hasFlag(buffer, offset, LOW_ON_SPACE_FLAG));
-            tracker.onSpareLength(sender, logTerm, ConfirmationDescriptor.spareLength(buffer, offset, length));
-            if (logTerm == tracker.term()) {
-                handOver.onFollower(sender, ConfirmationDescriptor.syncNs(buffer, offset, length), cycleMs);
-            }
-            if (ConfirmationDescriptor.hasFlag(buffer, offset, DIFFERS_FLAG)) {
-                tracker.onDiffers(sender, logTerm);
-            }
-            if (ConfirmationDescriptor.hasFlag(buffer, offset, CANNOT_COMPARE_FLAG)) {
-                tracker.onCannotCompare(logTerm);
-            }
+            onFollower(sender, logTerm, buffer, offset, length);
         } else if (logTerm == consensus.leadershipTermIdCounter().get() || logTerm > leaderTerm) {
             leaderId = sender;
             leaderTerm = logTerm;
@@ -343,6 +335,43 @@ public final class Confirmations implements LongConsumer {
             if (ConfirmationDescriptor.hasFlag(buffer, offset, CONFIRMED_FLAG) && state.onLeaderConfirmed(logTerm)) {
                 onChange.run();
             }
+        }
+    }
+
+    private void onFollower(
+            final int sender, final long logTerm, final DirectBuffer buffer, final int offset, final int length) {
+        final long senderVoteTerm = ConfirmationDescriptor.voteTerm(buffer, offset);
+        if (senderVoteTerm > logTerm) {
+            refuserId = sender;
+            refuserVoteTerm = senderVoteTerm;
+        }
+        tracker.onConfirmation(
+                sender,
+                logTerm,
+                senderVoteTerm,
+                ConfirmationDescriptor.logPosition(buffer, offset),
+                ConfirmationDescriptor.hasFlag(buffer, offset, LOW_ON_SPACE_FLAG));
+        tracker.onRoundSupport(sender, logTerm, ConfirmationDescriptor.hasFlag(buffer, offset, ROUNDS_FLAG));
+        tracker.onSpareLength(sender, logTerm, ConfirmationDescriptor.spareLength(buffer, offset, length));
+        if (logTerm == tracker.term()) {
+            handOver.onFollower(sender, ConfirmationDescriptor.syncNs(buffer, offset, length), cycleMs);
+        }
+        if (ConfirmationDescriptor.hasFlag(buffer, offset, DIFFERS_FLAG)) {
+            tracker.onDiffers(sender, logTerm);
+        }
+        if (ConfirmationDescriptor.hasFlag(buffer, offset, CANNOT_COMPARE_FLAG)) {
+            tracker.onCannotCompare(logTerm);
+        }
+    }
+
+    /** The leader repeats a round that gets no answer, so a follower remembers nothing of it. */
+    private void onRound(final int sender, final long logTerm, final DirectBuffer buffer, final int offset) {
+        final long round = ConfirmationDescriptor.round(buffer, offset);
+        if (!ConfirmationDescriptor.hasFlag(buffer, offset, LEADER_FLAG)) {
+            tracker.onAnswer(sender, logTerm, ConfirmationDescriptor.voteTerm(buffer, offset), round);
+        } else if (logTerm == followedTerm) {
+            ConfirmationDescriptor.encodeRound(message, memberId, 0, logTerm, voteTerm(), round);
+            peers[sender].trySend(message, ConfirmationDescriptor.LENGTH, cycleMs);
         }
     }
 

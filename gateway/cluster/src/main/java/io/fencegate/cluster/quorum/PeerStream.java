@@ -1,11 +1,15 @@
 package io.fencegate.cluster.quorum;
 
 import io.aeron.Aeron;
-import io.aeron.ExclusivePublication;
+import io.aeron.Publication;
 import io.aeron.exceptions.RegistrationException;
 import org.agrona.DirectBuffer;
 
-/** A publication to one member. It never waits: a message that cannot be sent now is dropped. One thread. */
+/**
+ * A publication to one member. It never waits: a message that cannot be sent now is dropped.
+ *
+ * <p>One thread. Instances for the same endpoint and stream share one publication in the media driver.
+ */
 public final class PeerStream {
     private static final String CHANNEL = "aeron:udp?term-length=64k|endpoint=";
     private static final long RETRY_MS = 1000;
@@ -15,7 +19,7 @@ public final class PeerStream {
     private final int streamId;
     private long registrationId = Aeron.NULL_VALUE;
     private long retryMs;
-    private ExclusivePublication publication;
+    private Publication publication;
 
     /** Creates the stream without adding its publication. */
     public PeerStream(final Aeron aeron, final String endpoint, final int streamId) {
@@ -26,7 +30,12 @@ public final class PeerStream {
 
     /** Returns whether the message was offered successfully. */
     public boolean trySend(final DirectBuffer message, final int length, final long nowMs) {
-        return isAdded(nowMs) && publication.offer(message, 0, length) > 0;
+        if (!isAdded(nowMs)) {
+            return false;
+        }
+        final long result = publication.offer(message, 0, length);
+        // The first offer at the end of a term buffer only starts the next one.
+        return (result == Publication.ADMIN_ACTION ? publication.offer(message, 0, length) : result) > 0;
     }
 
     /** Takes a step towards adding the publication, so that it is connected before it is needed. */
@@ -34,9 +43,9 @@ public final class PeerStream {
         if (publication == null && nowMs >= retryMs) {
             try {
                 if (registrationId == Aeron.NULL_VALUE) {
-                    registrationId = aeron.asyncAddExclusivePublication(CHANNEL + endpoint, streamId);
+                    registrationId = aeron.asyncAddPublication(CHANNEL + endpoint, streamId);
                 }
-                publication = aeron.getExclusivePublication(registrationId);
+                publication = aeron.getPublication(registrationId);
             } catch (final RegistrationException unresolved) {
                 // The node reports a host name that does not resolve; it may resolve later.
                 registrationId = Aeron.NULL_VALUE;

@@ -1,6 +1,7 @@
 package io.fencegate.cluster.quorum;
 
 import io.fencegate.cluster.rules.QuorumTracker;
+import io.fencegate.cluster.rules.Rounds;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The state of the confirmations, shared between the consensus thread and the service thread. */
@@ -8,6 +9,9 @@ public final class QuorumState {
     private final AtomicLong checkedPosition = new AtomicLong();
     private volatile long leadingTerm = QuorumTracker.NO_TERM;
     private volatile long confirmedPosition;
+    private volatile long confirmedRound;
+    private volatile int fastestMembers;
+    private volatile boolean areRoundsAnswered;
     private volatile boolean isLowOnSpace;
     private volatile long spareLength;
     private volatile long confirmedLeadersTerm = QuorumTracker.NO_TERM;
@@ -45,6 +49,14 @@ public final class QuorumState {
     /** {@return the log position that a majority has confirmed to this member as leader, or 0} */
     public long confirmedPosition() {
         return confirmedPosition;
+    }
+
+    /** Passes the answers of a term on, unless this member no longer leads it. */
+    void copyAnswers(final long term, final Rounds rounds) {
+        final long round = confirmedRound;
+        if (leadingTerm == term) {
+            rounds.onQuorum(areRoundsAnswered, round, fastestMembers);
+        }
     }
 
     /** Returns whether this member leads, and a response to an entry that ends at this position still has to wait. */
@@ -156,7 +168,7 @@ public final class QuorumState {
         return checkedPosition.getAcquire();
     }
 
-    /** Returns whether anything changed. A position of a new term is published after that term. */
+    /** Returns whether anything changed. A position or round of a new term is published after that term. */
     boolean update(final QuorumTracker tracker) {
         if (tracker.isContradicted() && contradictedTerm != tracker.term()) {
             contradictedTerm = tracker.term();
@@ -168,13 +180,21 @@ public final class QuorumState {
             // Nothing waits for it, so it does not count as a change.
             spareLength = tracker.spareLength();
         }
-        if (leadingTerm == tracker.term() && confirmedPosition == position && isLowOnSpace == isLow) {
+        if (leadingTerm == tracker.term()
+                && confirmedPosition == position
+                && confirmedRound == tracker.confirmedRound()
+                && areRoundsAnswered == tracker.areRoundsAnswered()
+                && isLowOnSpace == isLow) {
             return false;
         }
         if (leadingTerm != tracker.term()) {
             confirmedPosition = 0;
+            confirmedRound = 0;
             leadingTerm = tracker.term();
         }
+        areRoundsAnswered = tracker.areRoundsAnswered();
+        fastestMembers = tracker.fastestMembers();
+        confirmedRound = tracker.confirmedRound();
         confirmedPosition = position;
         isLowOnSpace = isLow;
         return true;

@@ -7,7 +7,7 @@ import java.util.Arrays;
  *
  * <p>Aeron's own commit position is not enough to acknowledge a write. It also counts positions that members report for
  * the log of an older term, and members that have since voted for another leader. Here a member counts only if it
- * follows this term and has taken part in no later election.
+ * follows this term and has taken part in no later election. The same holds for the answers to {@link Rounds}.
  *
  * <p>One thread; does not allocate.
  */
@@ -16,11 +16,15 @@ public final class QuorumTracker {
 
     private final int memberId;
     private final long[] positions;
+    private final long[] rounds;
     private final long[] spareLengths;
     private final boolean[] areLowOnSpace;
     private final boolean[] doDiffer;
     private long term = NO_TERM;
     private long voteTermHighest = NO_TERM;
+    private long confirmedRound;
+    private int fastestMembers;
+    private int membersWithoutRounds;
 
     /**
      * Creates a tracker for a member that does not lead.
@@ -31,6 +35,7 @@ public final class QuorumTracker {
     public QuorumTracker(final int memberId, final int members) {
         this.memberId = memberId;
         positions = new long[members];
+        rounds = new long[members];
         spareLengths = new long[members];
         areLowOnSpace = new boolean[members];
         doDiffer = new boolean[members];
@@ -48,6 +53,12 @@ public final class QuorumTracker {
         Arrays.fill(spareLengths, 0);
         Arrays.fill(areLowOnSpace, false);
         Arrays.fill(doDiffer, false);
+        Arrays.fill(rounds, 0);
+        // A member that votes stops leading first, so the leader answers every round for as long as the term lasts.
+        rounds[memberId] = term == NO_TERM ? 0 : Long.MAX_VALUE;
+        confirmedRound = reachedByQuorum(rounds);
+        fastestMembers = 0;
+        membersWithoutRounds = 0;
     }
 
     /**
@@ -78,6 +89,51 @@ public final class QuorumTracker {
     /** {@return the highest log position that this member and enough others for a majority have confirmed, or 0} */
     public long confirmedPosition() {
         return reachedByQuorum(positions);
+    }
+
+    /**
+     * Takes a follower's answer to a round.
+     *
+     * @param member the sender
+     * @param logTerm the term whose leader it followed when it received the round
+     * @param voteTerm the highest term in which it had been a candidate or had been asked to vote
+     * @param round the round's number
+     */
+    public void onAnswer(final int member, final long logTerm, final long voteTerm, final long round) {
+        if (term == NO_TERM || logTerm != term || voteTerm > term) {
+            return;
+        }
+        rounds[member] = Math.max(rounds[member], round);
+        final long reached = reachedByQuorum(rounds);
+        if (reached > confirmedRound) {
+            confirmedRound = reached;
+            fastestMembers = 0;
+            for (int other = 0; other < rounds.length; other++) {
+                fastestMembers |= rounds[other] >= reached ? 1 << other : 0;
+            }
+        }
+    }
+
+    /** {@return the last round that a majority has answered in this term, or 0; the maximum for an only member} */
+    public long confirmedRound() {
+        return confirmedRound;
+    }
+
+    /** {@return the first majority that answered that round, with one bit for each member ID} */
+    public int fastestMembers() {
+        return fastestMembers;
+    }
+
+    /** Notes whether a follower that has sent a confirmation answers rounds. One of release 0.5.0 does not. */
+    public void onRoundSupport(final int member, final long logTerm, final boolean answersRounds) {
+        if (logTerm == term) {
+            membersWithoutRounds = membersWithoutRounds & ~(1 << member) | (answersRounds ? 0 : 1 << member);
+        }
+    }
+
+    /** {@return whether all followers that have reported in this term answer rounds} */
+    public boolean areRoundsAnswered() {
+        return membersWithoutRounds == 0;
     }
 
     /** Notes how many bytes of its disk reserve a member, which may be this one, can spare for snapshots. */

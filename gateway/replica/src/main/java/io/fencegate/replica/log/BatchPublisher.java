@@ -56,8 +56,13 @@ final class BatchPublisher implements Proposals {
     private long position;
     private long sentPosition;
     private int sentFingerprint;
+
+    /** The last barrier that an entry or a round has taken. Later requests get the next. */
     private long sentBarrier;
-    private boolean isBarrierRequested;
+
+    private long loggedBarrier;
+    private long requestedBarrier;
+    private long readBarrier;
     private int reserveUsed;
 
     BatchPublisher(
@@ -77,17 +82,38 @@ final class BatchPublisher implements Proposals {
     }
 
     /**
-     * Sends what has been proposed. A barrier without records waits for the previous one, so that a flood of refused
-     * requests does not become a flood of log entries.
+     * Sends what has been proposed, and an empty batch for a barrier without records. That waits for the previous batch,
+     * so that a flood of refused requests does not become a flood of log entries.
      *
      * @return the number of batches sent
      */
     int flush(final LogOutput log, final long acknowledgedBarrier) {
+        final int batches = flushRecords(log);
+        final boolean isEmptyOneDue = lacksEntry(acknowledgedBarrier) && acknowledgedBarrier >= loggedBarrier;
+        return isEmptyOneDue && trySendBatch(log) ? batches + 1 : batches;
+    }
+
+    /** Sends the proposed records, and returns the number of batches. */
+    int flushRecords(final LogOutput log) {
         int batches = 0;
-        while ((head < tail || isBarrierRequested && acknowledgedBarrier == sentBarrier) && trySendBatch(log)) {
+        while (head < tail && trySendBatch(log)) {
             batches++;
         }
         return batches;
+    }
+
+    /** Whether a read waits for a barrier, or another request for one that no records carry. */
+    boolean needsRound(final long acknowledgedBarrier) {
+        return readBarrier > acknowledgedBarrier || lacksEntry(acknowledgedBarrier);
+    }
+
+    /** Returns a barrier that includes all that have been requested, for a round that starts after this call. */
+    long takeBarrier() {
+        return ++sentBarrier;
+    }
+
+    private boolean lacksEntry(final long acknowledgedBarrier) {
+        return head == tail && requestedBarrier > Math.max(loggedBarrier, acknowledgedBarrier);
     }
 
     /** Whether enough is buffered to fill a log entry. */
@@ -119,8 +145,7 @@ final class BatchPublisher implements Proposals {
         sentFingerprint = fingerprint;
         head = end;
         if (isLast) {
-            sentBarrier++;
-            isBarrierRequested = false;
+            loggedBarrier = takeBarrier();
             head = HEADER_LENGTH;
             tail = HEADER_LENGTH;
         }
@@ -133,8 +158,14 @@ final class BatchPublisher implements Proposals {
 
     @Override
     public long requestBarrier() {
-        isBarrierRequested = true;
-        return sentBarrier + 1;
+        requestedBarrier = sentBarrier + 1;
+        return requestedBarrier;
+    }
+
+    @Override
+    public long requestReadBarrier() {
+        readBarrier = requestBarrier();
+        return readBarrier;
     }
 
     @Override

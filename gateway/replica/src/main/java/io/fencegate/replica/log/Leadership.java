@@ -1,5 +1,6 @@
 package io.fencegate.replica.log;
 
+import io.fencegate.cluster.rules.Rounds;
 import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.grant.Sealer;
@@ -19,6 +20,7 @@ import java.util.function.LongSupplier;
  * append to it. When it ends, its uncommitted decisions are dropped.
  * <pre>
  *   request -> rules() -> flush() -> log -> onApplied() -> onConfirmed() -> response
+ *   read    -> rules() -> flush() -> round -> onAnswered()                -> response
  * </pre>
  *
  * <p>The service thread. Uses no clock or I/O, and does not allocate after its construction.
@@ -30,6 +32,11 @@ public final class Leadership {
     private final LeaderRules rules;
     private final OffHeapFenceTable fences;
     private final OffsetAssigner assigner;
+
+    /** The round that has not been answered yet, or 0. Requests that arrive meanwhile share the next. */
+    private long round;
+
+    private long roundBarrier;
 
     /**
      * The local settings by which a leader decides.
@@ -78,9 +85,33 @@ public final class Leadership {
         return batches.hasFullBatch();
     }
 
-    /** Sends the decided records and requested barriers to the log. Returns the number of entries. */
-    public int flush(final LogOutput log) {
-        return batches.flush(log, acks.fenceOffsetSynced());
+    /**
+     * Sends the decided records to the log, and starts a round if a barrier needs one. The first barrier is always an
+     * entry, because only that shows that the records of earlier terms are committed.
+     *
+     * @return the number of entries
+     */
+    public int flush(final LogOutput log, final Rounds rounds) {
+        final long acknowledged = acknowledgedBarrier();
+        if (acknowledged == 0 || !rounds.areAnswered()) {
+            return batches.flush(log, acknowledged);
+        }
+        final int entries = batches.flushRecords(log);
+        if (round == 0 && batches.needsRound(acknowledged)) {
+            roundBarrier = batches.takeBarrier();
+            round = rounds.start();
+        }
+        return entries;
+    }
+
+    /** Acknowledges the barrier of a round that a majority has answered. Returns the work count. */
+    public int onAnswered(final Rounds rounds) {
+        if (round == 0 || rounds.confirmed() < round) {
+            return 0;
+        }
+        acks.onBarrier(roundBarrier);
+        round = 0;
+        return 1;
     }
 
     /**
@@ -119,9 +150,9 @@ public final class Leadership {
         return fences.isNumbered();
     }
 
-    /** Requests a barrier that enters the log after this call, and returns its number. */
+    /** Requests a barrier for a read of what is acknowledged, and returns its number. */
     public long requestBarrier() {
-        return batches.requestBarrier();
+        return batches.requestReadBarrier();
     }
 
     /** {@return the last acknowledged barrier, or 0} */

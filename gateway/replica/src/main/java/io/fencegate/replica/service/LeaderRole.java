@@ -1,6 +1,7 @@
 package io.fencegate.replica.service;
 
 import io.aeron.cluster.service.Cluster;
+import io.fencegate.cluster.quorum.RoundSender;
 import io.fencegate.cluster.rules.QuorumTracker;
 import io.fencegate.replica.log.Leadership;
 import io.fencegate.replica.log.LogAdapter;
@@ -32,6 +33,7 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
     private CompletableFuture<LogPoint> endPending;
     private long endBarrier;
     private long term = QuorumTracker.NO_TERM;
+    private RoundSender roundSender;
     private LogSession session;
     private long sessionStartNs;
     private Leadership leadership;
@@ -62,6 +64,9 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
         if (term == QuorumTracker.NO_TERM) {
             return 0;
         }
+        if (roundSender == null) {
+            roundSender = context.newRoundSender().apply(cluster.aeron());
+        }
         if (session == null) {
             session = new LogSession(cluster.aeron(), context.authenticator(), term);
             sessionStartNs = nowNs;
@@ -73,7 +78,7 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
             leadership = replica.newLeadership();
             session.closeOthers(cluster.clientSessions());
         }
-        return leadership == null ? 0 : acknowledge();
+        return leadership == null ? 0 : acknowledge() + completeInquiry() + respondWithEnd();
     }
 
     /** Sends what was decided to the log. Call it after the event loop's duty cycle. */
@@ -84,7 +89,16 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
         if (isServing && isRetirementRequested) {
             return retire();
         }
-        return assignOffsets() + completeInquiry() + respondWithEnd() + leadership.flush(session);
+        return assignOffsets() + leadership.flush(session, roundSender.rounds());
+    }
+
+    /** Offers the round that {@link #afterRequests} has started, or repeats one. Returns the work count. */
+    int offerRound(final long nowNs) {
+        return leadership == null ? 0 : roundSender.offer(term, nowNs);
+    }
+
+    boolean awaitsRound() {
+        return leadership != null && roundSender.rounds().isRepeatNear();
     }
 
     /** Any thread. The sequencer has decided the resize, so the request is never withdrawn. */
@@ -184,6 +198,7 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
 
     private int acknowledge() {
         final int batches = leadership.onConfirmed(context.quorum().confirmedPosition(term));
+        roundSender.poll(term);
         if (leadership.acknowledgedPosition() > acknowledgedPosition) {
             acknowledgedPosition = leadership.acknowledgedPosition();
         }
@@ -201,14 +216,14 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
             isServing = true;
             progress.accept("is the leader: term=" + term + " position=" + acknowledgedPosition);
         }
-        return batches;
+        return batches + leadership.onAnswered(roundSender.rounds());
     }
 
     private int assignOffsets() {
         return !isNumbered && isServing ? leadership.assignOffsets() : 0;
     }
 
-    /** The lookup that fixes a replay's end is a read, so it waits for a barrier too. */
+    /** Fetches, lists and the ends of replays are reads, so they wait for a barrier too. */
     private int completeInquiry() {
         final ResourceInquiry inquiry = replica.agents().inquiry();
         if (!inquiry.isAsked()) {
@@ -216,6 +231,7 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
         }
         if (inquiryBarrier == 0) {
             inquiryBarrier = leadership.requestBarrier();
+            return 1;
         }
         if (leadership.acknowledgedBarrier() < inquiryBarrier) {
             return 0;

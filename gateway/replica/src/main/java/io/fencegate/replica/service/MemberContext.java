@@ -1,14 +1,18 @@
 package io.fencegate.replica.service;
 
+import io.aeron.Aeron;
 import io.fencegate.cluster.quorum.QuorumState;
+import io.fencegate.cluster.quorum.RoundSender;
 import io.fencegate.storage.FailStop;
 import io.fencegate.storage.GatewayConfig;
+import java.util.function.Function;
 
 /**
  * The objects that the service shares with the rest of its member.
  *
  * @param config the gateway's settings
  * @param quorum the state of the confirmations
+ * @param newRoundSender creates the sender of rounds, on the service's Aeron client
  * @param authenticator the credentials for the log
  * @param disk watches the free space
  * @param limits the limits that all members have
@@ -20,6 +24,7 @@ import io.fencegate.storage.GatewayConfig;
 public record MemberContext(
         GatewayConfig config,
         QuorumState quorum,
+        Function<Aeron, RoundSender> newRoundSender,
         LogAuthenticator authenticator,
         DiskWatch disk,
         LimitsFile limits,

@@ -97,6 +97,11 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         return isOpen && leader.isServing();
     }
 
+    /** {@return whether a round may soon have to be repeated; the service thread} */
+    public boolean awaitsRound() {
+        return leader.awaitsRound();
+    }
+
     /** {@return whether the journal is open, or has been; any thread} */
     public boolean hasOpened() {
         return hasOpened;
@@ -218,6 +223,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
             work += cycleWork;
         } while (cycleWork > 1 && ++cycles < CYCLES_PER_BATCH && leader.wantsMoreRequests());
         final int proposals = leader.afterRequests();
+        work += leader.offerRound(nowNs);
         if (proposals > 0) {
             context.wakeConsensus().run();
         } else if (work > 0) {

@@ -44,13 +44,18 @@ public final class AckTracker implements SyncProgress {
     public int onConfirmed(final long logPosition) {
         int batches = 0;
         while (count > 0 && logPositions[head] <= logPosition) {
-            barrier = barriers[head];
+            onBarrier(barriers[head]);
             position = positions[head];
             head = (head + 1) % CAPACITY;
             count--;
             batches++;
         }
         return batches;
+    }
+
+    /** Acknowledges the barriers up to one that a log entry or a round has completed. */
+    public void onBarrier(final long completed) {
+        barrier = Math.max(barrier, completed);
     }
 
     @Override

@@ -15,8 +15,8 @@ import io.fencegate.storage.session.SessionLimits;
 
 /**
  * The single gateway's rules, run by the leader on a table that includes its uncommitted records. Every response also
- * waits for a barrier requested after its request. So no response rests on a record that is later lost, and a deposed
- * leader sends none.
+ * waits for a barrier requested after its request, so a deposed leader sends none. A read that has found a record waits
+ * for that record, and any other response for all records proposed so far. So none rests on a record that is later lost.
  *
  * <p>The service thread; does not allocate.
  */
@@ -48,7 +48,14 @@ public final class LeaderRules implements GatewayRules {
 
     @Override
     public void onRequests(final Session session, final int responseCount) {
-        session.responses().holdNewest(responseCount, proposals.requestBarrier());
+        for (int age = 0; age < responseCount; age++) {
+            final PendingResponse response = session.responses().newest(age);
+            if (response.kind() == ResponseKind.LAST_RECORD) {
+                response.holdUntil(0, proposals.requestReadBarrier());
+            } else {
+                response.holdUntil(proposals.position(), proposals.requestBarrier());
+            }
+        }
     }
 
     @Override

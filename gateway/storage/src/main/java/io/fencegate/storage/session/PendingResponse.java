@@ -188,7 +188,9 @@ public final class PendingResponse {
         this.templateId = templateId;
     }
 
-    void holdUntil(final long fenceOffset) {
+    /** Makes this response also wait until a journal position and an offset of the fence log are durable. */
+    public void holdUntil(final long position, final long fenceOffset) {
+        positionNeeded = Math.max(positionNeeded, position);
         fenceOffsetNeeded = Math.max(fenceOffsetNeeded, fenceOffset);
     }
 
@@ -223,8 +225,7 @@ public final class PendingResponse {
         final boolean joins = isNewlyAccepted() && next.continuesRun(this, count);
         if (joins) {
             count++;
-            positionNeeded = Math.max(positionNeeded, next.positionNeeded);
-            holdUntil(next.fenceOffsetNeeded);
+            holdUntil(next.positionNeeded, next.fenceOffsetNeeded);
         }
         return joins;
     }

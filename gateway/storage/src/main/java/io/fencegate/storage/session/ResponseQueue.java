@@ -108,16 +108,9 @@ public final class ResponseQueue {
         }
     }
 
-    /**
-     * Makes the newest responses also wait for an offset of the fence log.
-     *
-     * @param slotCount those of how many slots, at most {@link #slotsUsed()}
-     * @param fenceOffset that must be synced before they are sent
-     */
-    public void holdNewest(final int slotCount, final long fenceOffset) {
-        for (int i = count - slotCount; i < count; i++) {
-            slots[at(i)].holdUntil(fenceOffset);
-        }
+    /** Returns the slot after which {@code age} others were added, which must be fewer than {@link #slotsUsed()}. */
+    public PendingResponse newest(final int age) {
+        return slots[at(count - 1 - age)];
     }
 
     /** From now on, offers only the first of several consecutive acceptances. See {@link #runLength()}. */

@@ -42,7 +42,7 @@ class ResponseRunTest {
         accept(1, 2);
         assertEquals(0, release(0, 0));
         accept(3, 3);
-        queue.holdNewest(1, 8);
+        queue.newest(0).holdUntil(0, 8);
         assertEquals(2, release(Long.MAX_VALUE, 7));
         assertEquals(List.of("1+2"), sent);
     }
@@ -52,7 +52,8 @@ class ResponseRunTest {
         queue.useRuns();
         add(Verdict.DUPLICATE, 7, 9, 1, 1, 11);
         accept(2, 3);
-        queue.holdNewest(2, 7);
+        queue.newest(0).holdUntil(0, 7);
+        queue.newest(1).holdUntil(0, 7);
         accept(4, 4);
         assertEquals(2, queue.slotsUsed());
         assertEquals(0, release(Long.MAX_VALUE, 6));

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 /**
  * The bounds of one run of {@code Replication.tla}, which always has three members. Immutable.
  *
- * @param requests what clients may ask for: {@code write}, {@code open} and {@code read}
+ * @param requests what clients may ask for: {@code write}, {@code open}, {@code read}, and {@code round} for a read without an entry
  * @param terms elections
  * @param entries that all leaders together append
  * @param crashes restarts of a member
@@ -16,6 +16,11 @@ record ReplicationBounds(List<String> requests, int terms, int entries, int cras
     /** Bounds in which clients repeat one write, and no member crashes. */
     static ReplicationBounds ofWrites(final int terms, final int entries, final int wipes) {
         return new ReplicationBounds(List.of("write"), terms, entries, 0, wipes);
+    }
+
+    /** Like {@link #ofWrites}, but clients also open, and read without a log entry. */
+    static ReplicationBounds ofRounds(final int terms, final int entries, final int wipes) {
+        return new ReplicationBounds(List.of("write", "open", "round"), terms, entries, 0, wipes);
     }
 
     /** TLC's configuration, for the given invariants and with one rule left out. */

@@ -1,5 +1,6 @@
 package io.fencegate.verification.model;
 
+import static io.fencegate.verification.model.ReplicationBounds.ofRounds;
 import static io.fencegate.verification.model.ReplicationBounds.ofWrites;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -40,7 +41,11 @@ class ReplicationModelTest {
             new Rule("restart after truncation", "JournalsAgree", ofWrites(3, 2, 0)),
             new Rule("first entry without records", "OnMajority", ofWrites(3, 2, 1)),
             new Rule("length of the seeding goal", "OnMajority", ofWrites(2, 1, 1)),
-            new Rule("log term of the seeding goal", "OnMajority", ofWrites(3, 2, 1)));
+            new Rule("log term of the seeding goal", "OnMajority", ofWrites(3, 2, 1)),
+            new Rule("answers after the request", "Linearizable", ofRounds(2, 2, 0)),
+            new Rule("terms of an answer", "Linearizable", ofRounds(2, 2, 0)),
+            new Rule("entry before the first round", "Linearizable", ofRounds(2, 1, 0)),
+            new Rule("records of a read are acknowledged", "NothingLost", ofRounds(2, 2, 0)));
 
     @TempDir
     private Path directory;

@@ -23,6 +23,12 @@ final class ReplicationMutants {
                     300,
                     Patch.body(STATE + "LeaderRules", "onRequests", "{ }")),
             Mutant.replicated(
+                    "a deposed leader counts a round that nobody has answered",
+                    "S5",
+                    45,
+                    300,
+                    Patch.body("io.fencegate.cluster.rules.Rounds", "confirmed", "{ return started; }")),
+            Mutant.replicated(
                     "a rolled-back member ignores what its peers remember",
                     "S5",
                     103,

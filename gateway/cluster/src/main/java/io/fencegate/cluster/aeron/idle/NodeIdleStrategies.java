@@ -51,7 +51,8 @@ public interface NodeIdleStrategies extends AutoCloseable {
     }
 
     /** Reads how the service's thread sleeps and sends. Call it before the consensus module starts. */
-    default void adaptTo(final Supplier<WakeSignal> signal, final BooleanSupplier runsDriver) {}
+    default void adaptTo(
+            final Supplier<WakeSignal> signal, final BooleanSupplier runsDriver, final BooleanSupplier awaitsRound) {}
 
     /** Wakes the consensus thread. Any thread may call it. */
     default void wakeConsensus() {}

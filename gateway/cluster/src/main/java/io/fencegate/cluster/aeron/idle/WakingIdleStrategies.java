@@ -10,6 +10,7 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.quorum.Confirmations;
+import io.fencegate.cluster.rules.Rounds;
 import io.fencegate.codecs.GatewayStreams;
 import io.fencegate.transport.driver.DriverPoller;
 import io.fencegate.transport.driver.server.EpochStreams;
@@ -66,6 +67,7 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
     private WakeSignal serviceSignal;
 
     private boolean doesServiceRunDriver;
+    private BooleanSupplier doesServiceAwaitRound;
     private volatile DriverPoller poller;
     private volatile boolean isCalm;
     private volatile boolean isLeader;
@@ -158,13 +160,19 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
             if (workCount > 0) {
                 afterServiceWork();
             }
-            withTimeouts(idle).idle(workCount);
+            withTimeouts(idle);
+            if (doesServiceAwaitRound.getAsBoolean()) {
+                idle.sleepAtMost(Rounds.PATIENCE_MS);
+            }
+            idle.idle(workCount);
         });
         return withAeronClient(context).idleStrategySupplier(() -> decorator.apply(strategy));
     }
 
     @Override
-    public void adaptTo(final Supplier<WakeSignal> signal, final BooleanSupplier runsDriver) {
+    public void adaptTo(
+            final Supplier<WakeSignal> signal, final BooleanSupplier runsDriver, final BooleanSupplier awaitsRound) {
+        doesServiceAwaitRound = awaitsRound;
         serviceSignal = signal.get();
         doesServiceRunDriver = runsDriver.getAsBoolean();
     }
@@ -276,6 +284,8 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
         } else if (EpochStreams.matches(streamId, Confirmations.STREAM_ID) && driver.isPollersThread() && isReceiving) {
             // A follower gets these only from a leader, and not from a candidate.
             heardNs = System.nanoTime();
+            // The consensus module does not count the answer to a round as work, but it must be sent at once.
+            hasWorked |= !isLeader;
         }
     }
 

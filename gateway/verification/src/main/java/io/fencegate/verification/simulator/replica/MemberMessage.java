@@ -29,7 +29,21 @@ sealed interface MemberMessage {
     /** A member has voted in a later term, and does not join the leader of {@code term}. */
     record Refusal(int sender, long term, long voteTerm) implements MemberMessage {}
 
+    /** The leader of {@code term} asks whether the receiver still follows it. */
+    record Round(int sender, long term, long round) implements MemberMessage {}
+
+    /** A follower's answer to a round. */
+    record Answer(int sender, long logTerm, long voteTerm, long round) implements MemberMessage {}
+
     /** A follower's report to Aeron's leader, and its confirmation for the {@code QuorumTracker}. */
-    record Report(int sender, long logTerm, int logEnd, long voteTerm, int confirmed, boolean isLowOnSpace, long syncNs)
+    record Report(
+            int sender,
+            long logTerm,
+            int logEnd,
+            long voteTerm,
+            int confirmed,
+            boolean isLowOnSpace,
+            long syncNs,
+            boolean answersRounds)
             implements MemberMessage {}
 }

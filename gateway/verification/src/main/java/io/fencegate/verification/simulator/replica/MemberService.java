@@ -115,6 +115,9 @@ final class MemberService implements AutoCloseable {
         if (leadership == null && ownSession == writerSession) {
             leadership = newLeadership();
         }
+        if (leadership != null) {
+            leadership.onAnswered(consensus.rounds());
+        }
         if (leadership != null && leadership.onConfirmed(quorum.confirmedPosition()) > 0) {
             context.acknowledged().onAcknowledged(disk.journal(), leadership.acknowledgedPosition());
             if (!isServing && leadership.acknowledgedBarrier() > 0) {
@@ -131,7 +134,7 @@ final class MemberService implements AutoCloseable {
             leadership.assignOffsets();
         }
         if (leadership != null) {
-            leadership.flush(this::tryAppend);
+            leadership.flush(this::tryAppend, consensus.rounds());
         }
         return isBackPressured;
     }

@@ -2,6 +2,7 @@ package io.fencegate.verification.simulator.replica;
 
 import io.fencegate.cluster.rules.HandOverRule;
 import io.fencegate.cluster.rules.QuorumTracker;
+import io.fencegate.cluster.rules.Rounds;
 import io.fencegate.verification.simulator.environment.FaultKind;
 import java.util.concurrent.TimeUnit;
 
@@ -17,9 +18,14 @@ final class SimulatedConsensus {
     /** How often a vote request finds a follower that is still joining its leader, and so is still in its election. */
     private static final int JOINING_PERCENT = 50;
 
+    /** How often a process is of a release that neither starts nor answers rounds. */
+    private static final int WITHOUT_ROUNDS_PERCENT = 10;
+
     private final MemberContext context;
     private final RaftLog log;
     private final int memberId;
+    private final Rounds rounds;
+    private final boolean hasRounds;
     private State state = State.CANVASS;
     private LeaderTerm leaderTerm;
     private int leaderId = NOBODY;
@@ -57,6 +63,8 @@ final class SimulatedConsensus {
         this.context = context;
         this.memberId = memberId;
         this.log = log;
+        rounds = new Rounds(memberId, context.settings().members());
+        hasRounds = !context.random().once(WITHOUT_ROUNDS_PERCENT);
         committed = log.newestSnapshot().position();
         enter(State.CANVASS, nowNs);
     }
@@ -75,6 +83,13 @@ final class SimulatedConsensus {
         return state == State.LEADER && leaderTerm.isReady() ? leaderTerm.tracker() : null;
     }
 
+    /** A leader's rounds, with the answers so far. */
+    Rounds rounds() {
+        final QuorumTracker tracker = leaderTerm.tracker();
+        rounds.onQuorum(hasRounds && tracker.areRoundsAnswered(), tracker.confirmedRound(), tracker.fastestMembers());
+        return rounds;
+    }
+
     /** When {@link #poll} is due at the latest. */
     long dueNs() {
         return state == State.FOLLOWER ? deadlineNs : Math.min(heartbeatNs, deadlineNs);
@@ -91,6 +106,10 @@ final class SimulatedConsensus {
         }
         if (message instanceof MemberMessage.Report report) {
             onReport(report, nowNs);
+        } else if (message instanceof MemberMessage.Round round) {
+            onRound(round);
+        } else if (message instanceof MemberMessage.Answer answer && state == State.LEADER) {
+            leaderTerm.tracker().onAnswer(answer.sender(), answer.logTerm(), answer.voteTerm(), answer.round());
         } else if (message instanceof MemberMessage.Refusal refusal) {
             onRefusal(refusal);
         } else if (message instanceof MemberMessage.Canvass canvass) {
@@ -147,10 +166,11 @@ final class SimulatedConsensus {
                 sent = new MemberMessage.Append(memberId, log.term(), log.entries(), log.start(), log.end(), committed);
                 context.links().broadcast(memberId, sent);
             }
+            sendRound(nowNs);
         } else if (state == State.FOLLOWER && isSendDue) {
             final int confirmed = appliedTerm == log.term() ? log.end() : 0;
             final MemberMessage report = new MemberMessage.Report(
-                    memberId, log.term(), log.end(), log.voteTerm(), confirmed, isLowOnSpace, syncNs);
+                    memberId, log.term(), log.end(), log.voteTerm(), confirmed, isLowOnSpace, syncNs, hasRounds);
             if (isHeartbeatDue || !report.equals(sent)) {
                 sent = report;
                 context.links().send(memberId, leaderId, report);
@@ -159,6 +179,22 @@ final class SimulatedConsensus {
             context.links().broadcast(memberId, new MemberMessage.Canvass(memberId, log.term(), log.end()));
         }
         isSendDue = false;
+    }
+
+    private void sendRound(final long nowNs) {
+        final int recipients = rounds.takeRecipients(nowNs);
+        for (int member = 0; member < context.settings().members(); member++) {
+            if ((recipients & 1 << member) != 0) {
+                context.links().send(memberId, member, new MemberMessage.Round(memberId, log.term(), rounds.started()));
+            }
+        }
+    }
+
+    private void onRound(final MemberMessage.Round round) {
+        if (hasRounds && state == State.FOLLOWER && round.term() == log.term()) {
+            final MemberMessage answer = new MemberMessage.Answer(memberId, log.term(), log.voteTerm(), round.round());
+            context.links().send(memberId, round.sender(), answer);
+        }
     }
 
     private void checkLeadership(final long nowNs) {
@@ -220,6 +256,7 @@ final class SimulatedConsensus {
     private void onReport(final MemberMessage.Report report, final long nowNs) {
         if (state == State.LEADER) {
             leaderTerm.onPosition(report.sender(), report.logTerm(), report.logEnd(), nowNs);
+            leaderTerm.tracker().onRoundSupport(report.sender(), report.logTerm(), report.answersRounds());
             if (report.logTerm() == log.term() && report.confirmed() > 0) {
                 leaderTerm
                         .handOver()
