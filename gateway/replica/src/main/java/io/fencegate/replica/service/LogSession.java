@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.ClientSession;
+import io.aeron.driver.Configuration;
 import io.aeron.exceptions.AeronException;
 import io.aeron.security.CredentialsSupplier;
 import io.fencegate.cluster.aeron.SessionCloseRequest;
@@ -26,6 +27,9 @@ final class LogSession implements LogOutput, AutoCloseable {
 
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** With the longest MTU most entries are one frame, which the consensus module need not reassemble. */
+    private static final String INGRESS = "aeron:ipc?term-length=1m|mtu=" + Configuration.MAX_UDP_PAYLOAD_LENGTH;
+
     private final long term;
     private AeronCluster.AsyncConnect connecting;
     private AeronCluster session;
@@ -37,7 +41,7 @@ final class LogSession implements LogOutput, AutoCloseable {
         connecting = AeronCluster.asyncConnect(new AeronCluster.Context()
                 .aeron(aeron)
                 .ownsAeronClient(false)
-                .ingressChannel("aeron:ipc?term-length=1m")
+                .ingressChannel(INGRESS)
                 .egressChannel("aeron:ipc?term-length=64k")
                 .credentialsSupplier(credentials)
                 .messageTimeoutNs(OPEN_TIMEOUT_NS)
