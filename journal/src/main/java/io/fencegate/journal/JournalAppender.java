@@ -163,11 +163,11 @@ public final class JournalAppender {
             final int length) {
         checkNextInBatch(batchIndex, batchCount, length);
         followed.onWrite(handle, position + 1);
-        return appendToBatch(
-                nextEncoder()
-                        .batch(batchIndex, batchCount, batchFlags)
-                        .encodeAppended(handle, token, sequence, payloadCrc, payload, offset, length),
-                length);
+        final int recordLength = nextEncoder()
+                .batch(batchIndex, batchCount, batchFlags)
+                .encodeAppended(handle, token, sequence, payloadCrc, payload, offset, length);
+        batchSegment.putByPage(buffer, 0, recordLength);
+        return commitInBatch(recordLength, length);
     }
 
     private void checkNextInBatch(final int index, final int count, final int payloadLength) {
@@ -177,10 +177,9 @@ public final class JournalAppender {
         }
     }
 
-    /** Appends the record that was encoded in {@code buffer}, and publishes the batch after its last one. */
-    private long appendToBatch(final int length, final int payloadLength) {
+    /** Completes the record that was stored in the batch's segment, and publishes the batch after its last one. */
+    private long commitInBatch(final int length, final int payloadLength) {
         final Segment segment = batchSegment;
-        segment.putByPage(buffer, length);
         putChecksum(segment, length);
         locator = batchIndex == 0 ? segment.beginBatch(length) : segment.commit(length);
         position++;
@@ -279,14 +278,23 @@ public final class JournalAppender {
             followed.onWrite(record.handle(), record.position());
         }
         final int length = record.encoded().capacity();
-        buffer.putBytes(0, record.encoded(), 0, length);
-        head.syncedPosition(segments.syncedPosition()).previousCrc(Integer.toUnsignedLong(crc));
         if (batchSegment == null && record.batchCount() <= 1) {
-            return append(length, false);
+            final Segment segment = claim(length, false);
+            putReplicated(segment, record.encoded());
+            return commit(segment, length);
         }
         final int payloadLength = record.bytes().capacity();
         checkNextInBatch(record.batchIndex(), record.batchCount(), payloadLength);
-        return appendToBatch(length, payloadLength);
+        putReplicated(batchSegment, record.encoded());
+        return commitInBatch(length, payloadLength);
+    }
+
+    /** Only the head differs from the leader's record, so the rest is copied straight into the segment. */
+    private void putReplicated(final Segment segment, final DirectBuffer record) {
+        buffer.putBytes(0, record, 0, JournalLimits.RECORD_LENGTH_MIN);
+        head.syncedPosition(segments.syncedPosition()).previousCrc(Integer.toUnsignedLong(crc));
+        segment.putByPage(buffer, 0, JournalLimits.RECORD_LENGTH_MIN);
+        segment.putByPage(record, JournalLimits.RECORD_LENGTH_MIN, record.capacity());
     }
 
     /** Returns the encoder, set up for the next position. */
@@ -297,7 +305,7 @@ public final class JournalAppender {
     /** Appends the record that was encoded in {@code buffer}. */
     private long append(final int length, final boolean isFence) {
         final Segment segment = claim(length, isFence);
-        segment.putByPage(buffer, length);
+        segment.putByPage(buffer, 0, length);
         return commit(segment, length);
     }
 

@@ -9,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.openhft.chronicle.queue.ExcerptAppender;
 import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -126,12 +127,12 @@ public final class Segment {
     }
 
     /**
-     * Copies a record, which must fit, to {@link #recordOffset()} with no store that spans two pages. On a full btrfs
-     * disk each page fault write-protects all other pages, so such a store would fault on its two pages alternately
-     * forever.
+     * Copies a record's bytes from {@code start} on to their place after {@link #recordOffset()}, with no store that spans
+     * two pages. On a full btrfs disk each page fault write-protects all other pages, so such a store would fault on its
+     * two pages alternately forever. The record must fit.
      */
-    public void putByPage(final UnsafeBuffer record, final int recordLength) {
-        int copied = 0;
+    public void putByPage(final DirectBuffer record, final int start, final int recordLength) {
+        int copied = start;
         while (copied < recordLength) {
             final int offset = recordOffset() + copied;
             final int chunkLength = Math.min(recordLength - copied, PAGE_LENGTH - (offset & PAGE_LENGTH - 1));

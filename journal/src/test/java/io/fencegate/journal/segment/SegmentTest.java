@@ -86,7 +86,7 @@ class SegmentTest {
 
     private long append(final Segment segment) {
         record.putStringWithoutLengthAscii(0, TEXT);
-        segment.putByPage(record, record.capacity());
+        segment.putByPage(record, 0, record.capacity());
         return segment.commit(record.capacity());
     }
 }
