@@ -16,6 +16,10 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.agrona.concurrent.AgentRunner;
 
 /**
  * All access to the private members of Aeron Cluster; {@link DriverInternals} has the rest of Aeron's. An instance wraps
@@ -101,6 +105,18 @@ public final class ClusterInternals {
         return new ClusterInternals((ConsensusModuleControl) CONDUCTOR.get(module));
     }
 
+    /**
+     * Passes the module that is launched with this context to {@code action}, just before its thread starts. Call it after
+     * setting the context's thread factory.
+     */
+    public static void beforeStart(final ConsensusModule.Context consensus, final Consumer<ClusterInternals> action) {
+        final ThreadFactory threads = consensus.threadFactory();
+        consensus.threadFactory(runner -> {
+            action.accept(new ClusterInternals((ConsensusModuleControl) ((AgentRunner) runner).agent()));
+            return threads.newThread(runner);
+        });
+    }
+
     /** Throws an {@link IllegalStateException} if the Aeron on the class path lacks a member that a node uses. */
     public static void check() {
         DriverInternals.check();
@@ -174,17 +190,14 @@ public final class ClusterInternals {
         return (ControlledFragmentAssembler) IPC_ASSEMBLER.get((Object) INGRESS.get(agent));
     }
 
-    /** Returns the assembler of the other members' messages. */
-    public FragmentAssembler consensusMessages() {
-        return (FragmentAssembler) CONSENSUS_ASSEMBLER.get((Object) CONSENSUS.get(agent));
+    /** Wraps the handler of the other members' messages. */
+    public void interceptConsensus(final UnaryOperator<FragmentHandler> wrapper) {
+        final FragmentAssembler assembler = (FragmentAssembler) CONSENSUS_ASSEMBLER.get((Object) CONSENSUS.get(agent));
+        setFinal(CONSENSUS_HANDLER, assembler, wrapper.apply(assembler.delegate()));
     }
 
     static void setHandler(final ControlledFragmentAssembler assembler, final ControlledFragmentHandler handler) {
         setFinal(INGRESS_HANDLER, assembler, handler);
-    }
-
-    public static void setHandler(final FragmentAssembler assembler, final FragmentHandler handler) {
-        setFinal(CONSENSUS_HANDLER, assembler, handler);
     }
 
     /** Returns the latch on which a service's Aeron client waits for the service to stop. */

@@ -43,7 +43,11 @@ final class ConfirmationDescriptor {
     /** From a follower: it answers rounds. */
     static final int ROUNDS_FLAG = 64;
 
-    private static final int FORMAT = 0x4647_0101;
+    /** From a leader: it also takes confirmations from Aeron's consensus stream. */
+    static final int CONSENSUS_STREAM_FLAG = 128;
+
+    static final int FORMAT = 0x4647_0101;
+
     private static final int ROUND_FORMAT = 0x4647_0102;
     private static final int MEMBER_ID_OFFSET = 4;
     private static final int FLAGS_OFFSET = 6;

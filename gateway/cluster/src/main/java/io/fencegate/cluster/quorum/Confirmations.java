@@ -2,6 +2,7 @@ package io.fencegate.cluster.quorum;
 
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.CANNOT_COMPARE_FLAG;
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.CONFIRMED_FLAG;
+import static io.fencegate.cluster.quorum.ConfirmationDescriptor.CONSENSUS_STREAM_FLAG;
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.DIFFERS_FLAG;
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.LEADER_FLAG;
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.LOW_ON_SPACE_FLAG;
@@ -18,6 +19,7 @@ import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.fencegate.cluster.aeron.ConsensusStream;
 import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
 import io.fencegate.cluster.aeron.election.StepDown;
 import io.fencegate.cluster.rules.LimitAgreement;
@@ -33,7 +35,7 @@ import org.agrona.concurrent.status.CountersReader;
 
 /**
  * Exchanges confirmations for the {@link QuorumTracker}. The leader announces itself, and each follower reports how
- * much of that leader's log it has recorded. A report is sent together with Aeron's own, so it adds no round trip.
+ * much of that leader's log it has recorded. A report is sent in the datagram of Aeron's own, so it adds no round trip.
  * A follower also answers the rounds of a {@link RoundSender}, whatever it has recorded.
  *
  * <p>Runs at the end of each duty cycle of the consensus module, so a member cannot vote between reading its state and
@@ -50,6 +52,7 @@ public final class Confirmations implements LongConsumer {
 
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[ConfirmationDescriptor.FULL_LENGTH]);
     private final FragmentHandler onFragment = this::onFragment;
+    private final ConsensusStream consensusStream = new ConsensusStream(ConfirmationDescriptor.FORMAT, onFragment);
     private final ConsensusModule.Context consensus;
     private final List<String> endpoints;
     private final StaleLeaderFilter staleLeaders;
@@ -71,6 +74,7 @@ public final class Confirmations implements LongConsumer {
     private int leaderId = NO_MEMBER;
     private long leaderTerm = QuorumTracker.NO_TERM;
     private long leaderCommit;
+    private boolean doesLeaderReadConsensusStream;
     private int refuserId = NO_MEMBER;
     private long refuserVoteTerm;
     private long checkedTerm = QuorumTracker.NO_TERM;
@@ -83,7 +87,7 @@ public final class Confirmations implements LongConsumer {
     private long followedTerm = QuorumTracker.NO_TERM;
 
     /**
-     * Creates the exchange; its streams are added in the first duty cycle.
+     * Creates the exchange, before the module's thread is created; its streams are added in the first duty cycle.
      *
      * @param consensus the context of this member's consensus module
      * @param endpoints the consensus endpoints of all members, by member ID
@@ -111,6 +115,7 @@ public final class Confirmations implements LongConsumer {
         memberId = consensus.clusterMemberId();
         tracker = new QuorumTracker(memberId, endpoints.size());
         peers = new PeerStream[endpoints.size()];
+        consensusStream.install(consensus);
     }
 
     /**
@@ -230,7 +235,9 @@ public final class Confirmations implements LongConsumer {
         } else if (handOver.isDue(nowMs)) {
             stepDown.handOver(term, nowMs);
         }
-        final int flags = LEADER_FLAG | (fingerprint != 0 && tracker.confirmedPosition() > 0 ? CONFIRMED_FLAG : 0);
+        final int flags = LEADER_FLAG
+                | CONSENSUS_STREAM_FLAG
+                | (fingerprint != 0 && tracker.confirmedPosition() > 0 ? CONFIRMED_FLAG : 0);
         ConfirmationDescriptor.encode(message, memberId, flags, term, term, recorded);
         ConfirmationDescriptor.fingerprint(message, fingerprint);
         ConfirmationDescriptor.syncNs(message, 0);
@@ -261,7 +268,10 @@ public final class Confirmations implements LongConsumer {
             if (limits != null) {
                 ConfirmationDescriptor.limits(message, limits.own());
             }
-            if (peers[leaderId].trySend(message, ConfirmationDescriptor.FULL_LENGTH, nowMs)) {
+            // Only a new position that counts comes with a report of Aeron's own.
+            final boolean joinsReport = doesLeaderReadConsensusStream && !isHeartbeatDue && voteTerm() <= term;
+            if (joinsReport && consensusStream.trySend(leaderId, message, ConfirmationDescriptor.FULL_LENGTH)
+                    || peers[leaderId].trySend(message, ConfirmationDescriptor.FULL_LENGTH, nowMs)) {
                 sentPosition = recorded;
             }
         }
@@ -328,6 +338,7 @@ public final class Confirmations implements LongConsumer {
         } else if (logTerm == consensus.leadershipTermIdCounter().get() || logTerm > leaderTerm) {
             leaderId = sender;
             leaderTerm = logTerm;
+            doesLeaderReadConsensusStream = ConfirmationDescriptor.hasFlag(buffer, offset, CONSENSUS_STREAM_FLAG);
             leaderCommit = ConfirmationDescriptor.logPosition(buffer, offset);
             if (state.onLeadersFingerprint(logTerm, ConfirmationDescriptor.fingerprint(buffer, offset, length))) {
                 onChange.run();

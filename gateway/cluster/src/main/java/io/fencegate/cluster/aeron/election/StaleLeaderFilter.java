@@ -1,18 +1,13 @@
 package io.fencegate.cluster.aeron.election;
 
-import io.aeron.FragmentAssembler;
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.ConsensusModuleControl;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.logbuffer.FragmentHandler;
 import io.fencegate.cluster.aeron.ClusterInternals;
 import io.fencegate.cluster.rules.QuorumTracker;
 import java.util.Arrays;
-import java.util.concurrent.ThreadFactory;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
 
 /**
  * Keeps a member from joining a leader whose term is below its own vote, as Raft requires. Aeron would join it, and a
@@ -50,11 +45,7 @@ public final class StaleLeaderFilter {
      * launch.
      */
     public void install() {
-        final ThreadFactory threads = consensus.threadFactory();
-        consensus.threadFactory(runner -> {
-            interpose(((AgentRunner) runner).agent());
-            return threads.newThread(runner);
-        });
+        ClusterInternals.beforeStart(consensus, module -> module.interceptConsensus(this::before));
     }
 
     /** Returns the term in which a member was refused as the leader since the last call, or {@code NO_TERM}. */
@@ -62,11 +53,6 @@ public final class StaleLeaderFilter {
         final long term = refusedTerms[member];
         refusedTerms[member] = QuorumTracker.NO_TERM;
         return term;
-    }
-
-    private void interpose(final Agent module) {
-        final FragmentAssembler assembler = new ClusterInternals((ConsensusModuleControl) module).consensusMessages();
-        ClusterInternals.setHandler(assembler, before(assembler.delegate()));
     }
 
     /** Returns a handler that passes on every message but the announcements of stale leaders. */
