@@ -7,7 +7,7 @@
 (***************************************************************************)
 EXTENDS CheckFencing
 
-(* Nobody owns the resource afterwards, and no open is left to decide.     *)
+(* The session owns the resource afterwards, and no open is left to decide. *)
 OpenAndWrite(f) ==
     /\ \/ f.token > fence.token
        \/ f = fence /\ Broken = "only the open that raises the fence writes"
@@ -15,7 +15,7 @@ OpenAndWrite(f) ==
     /\ fence' = f
     /\ journal' = journal \o <<FenceRaised(f),
         [kind |-> "Accepted", token |-> f.token, client |-> f.client, sequence |-> 1, after |-> toldFence]>>
-    /\ owner' = Nobody
+    /\ owner' = f.client
     /\ opening' = FALSE
     /\ proofs' = proofs \union {f}
     /\ UNCHANGED <<sequencerVars, crashes, fenceLog, synced, told, toldFence>>

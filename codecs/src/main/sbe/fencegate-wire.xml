@@ -510,7 +510,7 @@
         <field name="isHistoryMissing" id="2" type="uint8" description="1 if the replay starts at the oldest retained record, and retention has removed earlier ones"/>
     </sbe:message>
 
-    <sbe:message name="OpenedAndWritten" id="39" description="The fence of an OpenAndWrite is raised and its batch is stored; the session does not own the resource">
+    <sbe:message name="OpenedAndWritten" id="39" description="The fence of an OpenAndWrite is raised and its batch is stored; the session owns the resource, except at a gateway of 0.5.0">
         <field name="correlationId" id="1" type="int64" description="Of the request"/>
         <field name="token" id="2" type="int64" description="Of the request"/>
         <field name="sequenceLast" id="3" type="int64" description="Of the batch's last record"/>
@@ -728,6 +728,14 @@
         <field name="remainingMs" id="3" type="int64" description="For how much longer grants are withheld, from 0 to 48 hours"/>
     </sbe:message>
 
+    <sbe:message name="ReleaseSettled" id="126" description="Ends a lease under which nothing more can be written; from feature level 8, with version 6 in its header">
+        <field name="clientId" id="1" type="int64" description="The holder"/>
+        <field name="requestId" id="2" type="int64" description="Unique for this client"/>
+        <field name="token" id="3" type="int64" description="Token of the lease"/>
+        <field name="mark" id="4" type="int64" description="Names the gateway's run, and is passed on to the resource's next grant"/>
+        <data name="resource" id="5" type="nameEncoding" description="Name of the resource"/>
+    </sbe:message>
+
     <sbe:message name="InspectedLeases" id="85" description="A page of live leases; while more is 1, request the next page after the name in last">
         <field name="requestId" id="1" type="int64" description="Of the InspectLeases"/>
         <field name="clientId" id="2" type="int64" description="The requesting client"/>
@@ -755,7 +763,7 @@
         </group>
     </sbe:message>
 
-    <sbe:message name="Granted" id="60" description="The lease was granted">
+    <sbe:message name="Granted" id="60" description="The lease was granted; from feature level 8 the block is 8 bytes longer, and ends with the int64 mark of a settled release, or 0">
         <field name="requestId" id="1" type="int64" description="Of the Acquire"/>
         <field name="clientId" id="2" type="int64" description="The holder"/>
         <field name="token" id="3" type="int64" description="Token of the grant"/>

@@ -20,6 +20,7 @@ import io.fencegate.codecs.wire.InspectLeasesEncoder;
 import io.fencegate.codecs.wire.ListWaitersEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.ReleaseLaterEncoder;
+import io.fencegate.codecs.wire.ReleaseSettledEncoder;
 import io.fencegate.codecs.wire.SetGrantDelayEncoder;
 import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
@@ -43,8 +44,8 @@ public final class SchemaHistory {
     /**
      * The sequencer's commands, and with them its log. Version 2 added those for the registry of journals, version
      * 3 those for minimum hold times, version 4 the check-in, version 5 {@code Detach} and the queries for ages
-     * and waiters, and version 6 {@code SetGrantDelay}. They share a schema with {@link #WIRE}, whose version stays 1
-     * because a gateway of the first release refuses any other.
+     * and waiters, and version 6 {@code SetGrantDelay} and {@code ReleaseSettled}. They share a schema with
+     * {@link #WIRE}, whose version stays 1 because a gateway of the first release refuses any other.
      */
     public static final SchemaHistory COMMANDS = new SchemaHistory(
             1,
@@ -57,7 +58,8 @@ public final class SchemaHistory {
             new Change(DetachEncoder.TEMPLATE_ID, 5, ABSENT),
             new Change(InspectLeasesEncoder.TEMPLATE_ID, 5, ABSENT),
             new Change(ListWaitersEncoder.TEMPLATE_ID, 5, ABSENT),
-            new Change(SetGrantDelayEncoder.TEMPLATE_ID, 6, ABSENT));
+            new Change(SetGrantDelayEncoder.TEMPLATE_ID, 6, ABSENT),
+            new Change(ReleaseSettledEncoder.TEMPLATE_ID, 6, ABSENT));
 
     /** The sequencer's snapshots. */
     public static final SchemaHistory SNAPSHOT = new SchemaHistory(2, SnapshotBeginEncoder.SCHEMA_VERSION);

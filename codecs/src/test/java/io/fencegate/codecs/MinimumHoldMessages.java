@@ -3,6 +3,7 @@ package io.fencegate.codecs;
 import io.fencegate.codecs.wire.DescribeLastEndEncoder;
 import io.fencegate.codecs.wire.LastEndEncoder;
 import io.fencegate.codecs.wire.ReleaseLaterEncoder;
+import io.fencegate.codecs.wire.ReleaseSettledEncoder;
 import java.util.Map;
 
 /** The messages for minimum hold times, with fixed values. */
@@ -18,6 +19,16 @@ final class MinimumHoldMessages {
                         .requestId(2)
                         .token(3)
                         .delayMs(4)
+                        .resource("job")
+                        .encodedLength());
+        messages.put(
+                "ReleaseSettled",
+                (buffer, header) -> new ReleaseSettledEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .clientId(1)
+                        .requestId(2)
+                        .token(3)
+                        .mark(4)
                         .resource("job")
                         .encodedLength());
         messages.put(

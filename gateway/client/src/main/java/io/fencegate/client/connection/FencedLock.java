@@ -150,6 +150,16 @@ public class FencedLock implements Lock {
     }
 
     /**
+     * Like {@link #unlock()}, but returns without waiting for the sequencer, as {@link HeldLock#closeInBackground()} does.
+     *
+     * @throws IllegalMonitorStateException if this thread has not acquired the lock
+     */
+    public void unlockInBackground() {
+        final Tenure tenure = tenure();
+        tenure.closeInBackground(tenure.latestHold());
+    }
+
+    /**
      * Conditions are not supported, because a signal could not reach other processes.
      *
      * @throws UnsupportedOperationException always

@@ -591,6 +591,11 @@ public final class FencegateConnection implements AutoCloseable {
         return locks.size();
     }
 
+    /** Returns the number of responses in the current session with a resource's gateway. */
+    long gatewayResponses(final String name) {
+        return loop.locked(() -> loop.client().gatewayLink(name).session().responses());
+    }
+
     static void checkTtl(final Duration ttl) {
         if (ttl.compareTo(TTL_MIN) < 0 || ttl.compareTo(TTL_MAX) > 0) {
             throw new IllegalArgumentException("The TTL must be from 50 ms to 24 h: ttl=" + ttl);

@@ -354,6 +354,23 @@ public final class HeldLock implements AutoCloseable {
         }
     }
 
+    /**
+     * Like {@link #close()}, but returns without waiting for the sequencer. It still waits for pending writes, and throws
+     * their unseen failure. A later {@code close()} does nothing.
+     *
+     * <p>Other connections may find the lock taken for a moment longer. This connection's next acquire of the name comes
+     * after the release, and closing the connection waits for it.
+     *
+     * @throws io.fencegate.client.error.FencegateException what {@link #close()} throws
+     */
+    public void closeInBackground() {
+        final Object pinned = pin.getAndSet(null);
+        if (pinned != null) {
+            tenure.closeInBackground(hold);
+            Reference.reachabilityFence(pinned);
+        }
+    }
+
     /** Like {@link #close()}, but throws no write's failure. For a caller that finds out by reading what was stored. */
     void release() {
         final Object pinned = pin.getAndSet(null);

@@ -18,6 +18,7 @@ import io.fencegate.client.session.RetryTimer;
 import io.fencegate.client.session.leader.LeaderSearch;
 import io.fencegate.client.session.leader.SilenceTimer;
 import io.fencegate.client.session.writer.GatewayIdentity;
+import io.fencegate.client.session.writer.Marks;
 import io.fencegate.client.session.writer.SessionPort;
 import io.fencegate.client.session.writer.WindowPool;
 import io.fencegate.client.session.writer.WriteWindow;
@@ -130,16 +131,31 @@ public final class GatewayLink implements AutoCloseable {
 
     /** Starts a writer with a window of its own. It throws what {@link WriterSessions#add} throws. */
     public WriterSession open(final Grant grant, final WriteWindow window, final long writeTimeoutNs) {
-        return add(new WriterSession(grant, window, settings.times(), writeTimeoutNs, JITTER));
+        return start(expectKnown(new WriterSession(grant, window, settings.times(), writeTimeoutNs, JITTER)));
     }
 
     /** Starts a writer that borrows its window. */
     public WriterSession open(final Grant grant, final WindowPool windows, final long writeTimeoutNs) {
-        return add(new WriterSession(grant, windows, settings.times(), writeTimeoutNs, JITTER));
+        return start(newWriter(grant, windows, writeTimeoutNs));
     }
 
-    private WriterSession add(final WriterSession writer) {
+    /** Creates a writer that borrows its window, and sends nothing until it is passed to {@link #start}. */
+    public WriterSession newWriter(final Grant grant, final WindowPool windows, final long writeTimeoutNs) {
+        return expectKnown(new WriterSession(grant, windows, settings.times(), writeTimeoutNs, JITTER));
+    }
+
+    private WriterSession expectKnown(final WriterSession writer) {
         writer.expect(known);
+        return writer;
+    }
+
+    /** Returns whether a grant with this mark needs no open to fence the earlier holders. That takes a session. */
+    public boolean isValid(final long mark) {
+        return session() != null && Marks.isValidAt(mark, session.identity());
+    }
+
+    /** Starts to open a new writer's resource, and returns the writer. */
+    public WriterSession start(final WriterSession writer) {
         writers.add(writer, timer.nowNs());
         return writer;
     }

@@ -540,13 +540,29 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
 
         @Override
         public void onOpened(final long id, final Opened opened, final long offsetBase) {
+            final WriterSession writer = route(id, opened, "Opened");
+            if (writer != null) {
+                writer.onOpened(id, opened, offsetBase);
+            }
+        }
+
+        @Override
+        public void onOpenedAndWritten(final long id, final Opened opened, final long offsetBase) {
+            final WriterSession writer = route(id, opened, "OpenedAndWritten");
+            if (writer != null) {
+                writer.onOpenedAndWritten(id, opened, offsetBase);
+            }
+        }
+
+        /** Returns the writer that has opened a resource, and routes its handle to it; or null if the session is lost. */
+        private WriterSession route(final long id, final Opened opened, final String response) {
             final int handle = opened.handle();
             final long token = opened.token();
             onResponse();
             final WriterSession writer = writerByOpen.remove(id);
             if (writer == null || writer.grant().token() != token) {
-                lose("unexpected=Opened handle=" + handle);
-                return;
+                lose("unexpected=" + response + " handle=" + handle);
+                return null;
             }
             routes.add(handle, writer);
             if (writer.life().state() == WriterState.CLOSED) {
@@ -555,18 +571,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                     close(handle, token);
                 }
             }
-            writer.onOpened(id, opened, offsetBase);
-        }
-
-        @Override
-        public void onOpenedAndWritten(final long id, final Opened opened, final long offsetBase) {
-            onResponse();
-            final WriterSession writer = writerByOpen.remove(id);
-            if (writer == null || writer.grant().token() != opened.token()) {
-                lose("unexpected=OpenedAndWritten handle=" + opened.handle());
-            } else {
-                writer.onOpenedAndWritten(id, opened, offsetBase);
-            }
+            return writer;
         }
 
         @Override

@@ -25,6 +25,7 @@ import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.RaiseFloorEncoder;
 import io.fencegate.codecs.wire.ReleaseEncoder;
 import io.fencegate.codecs.wire.ReleaseLaterEncoder;
+import io.fencegate.codecs.wire.ReleaseSettledEncoder;
 import io.fencegate.codecs.wire.RenewEncoder;
 import io.fencegate.codecs.wire.RevokeEncoder;
 import io.fencegate.codecs.wire.SetGrantDelayEncoder;
@@ -50,6 +51,7 @@ public final class CommandPublisher {
     private final RenewEncoder renew = new RenewEncoder();
     private final ReleaseEncoder release = new ReleaseEncoder();
     private final ReleaseLaterEncoder releaseLater = new ReleaseLaterEncoder();
+    private final ReleaseSettledEncoder releaseSettled = new ReleaseSettledEncoder();
     private final ListLeasesEncoder list = new ListLeasesEncoder();
     private final CancelWaitEncoder cancelWait = new CancelWaitEncoder();
     private final RevokeEncoder revoke = new RevokeEncoder();
@@ -130,8 +132,20 @@ public final class CommandPublisher {
     }
 
     private int release(final LeaseCommand command, final int nameLength) {
+        if (command.mark() != 0) {
+            return releaseSettled(command, nameLength);
+        }
         return release.wrapAndApplyHeader(buffer, 0, header)
                 .token(command.token())
+                .putResource(name, 0, nameLength)
+                .encodedLength();
+    }
+
+    private int releaseSettled(final LeaseCommand command, final int nameLength) {
+        return releaseSettled
+                .wrapAndApplyHeader(buffer, 0, header)
+                .token(command.token())
+                .mark(command.mark())
                 .putResource(name, 0, nameLength)
                 .encodedLength();
     }

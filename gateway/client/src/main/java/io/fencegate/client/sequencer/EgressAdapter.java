@@ -104,6 +104,9 @@ public final class EgressAdapter implements EgressHandler {
             granted.wrap(message.body(), 0, message.blockLength(), message.version());
             response.onHeld(
                     LeaseVerdict.GRANTED, granted.token(), granted.seal(), granted.ttlMs(), granted.remainingMs());
+            if (message.blockLength() >= GrantedDecoder.BLOCK_LENGTH + Long.BYTES) {
+                response.onMark(message.body().getLong(GrantedDecoder.BLOCK_LENGTH, GrantedDecoder.BYTE_ORDER));
+            }
         }
     }
 

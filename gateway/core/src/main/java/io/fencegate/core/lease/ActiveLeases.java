@@ -40,6 +40,7 @@ final class ActiveLeases {
     private final UnsafeBuffer lookupKey = new UnsafeBuffer(new byte[0]);
     private final RecentEnds recentEnds = new RecentEnds();
     private final WithheldGrants withheld = new WithheldGrants();
+    private final SettledNames settled;
     private long waitOrderLast;
     private LeaseEntry mostWanted;
     private long handOverWork;
@@ -59,6 +60,7 @@ final class ActiveLeases {
         this.cache = cache;
         this.watches = watches;
         this.responses = responses;
+        settled = new SettledNames(tokens);
     }
 
     void reportTimesTo(final LeaseTimeSink sink) {
@@ -107,6 +109,7 @@ final class ActiveLeases {
         }
         final LeaseEntry lease = newLease(request.name());
         lease.start(request.client(), token, request.ttlMs(), logTimeMs + request.ttlMs(), grantTime(logTimeMs));
+        lease.mark(settled.take(lease.name()));
         add(lease);
         publishEvent(LeaseEventKind.GRANTED, lease, logTimeMs);
         respond(request, LeaseVerdict.GRANTED, lease, logTimeMs);
@@ -117,6 +120,18 @@ final class ActiveLeases {
         if (lease.extend(ttlMs, ttlMs, logTimeMs)) {
             onDeadlineMoved(lease, logTimeMs);
         }
+    }
+
+    /** Notes that a lease, which is about to be released, is settled. */
+    void onSettled(final LeaseEntry lease, final long mark) {
+        settled.add(lease.name(), lease.token(), mark);
+    }
+
+    /** Returns the mark of a lease, or 0 if it has none or has ended. */
+    long markOf(final DirectBuffer name, final int offset, final int length, final long token) {
+        lookupKey.wrap(name, offset, length);
+        final LeaseEntry lease = leases.find(lookupKey);
+        return lease != null && lease.token() == token ? lease.mark() : 0;
     }
 
     /** Ends a lease now, or after a delay. */
@@ -441,6 +456,7 @@ final class ActiveLeases {
         final ClientEntry holder = head.client();
         remove(head, logTimeMs);
         lease.start(holder, tokens.next(), head.ttlMs(), logTimeMs + handOverTtlMs(head), grantTime(logTimeMs));
+        lease.mark(settled.take(lease.name()));
         leasesByDeadline.changed(lease);
         holder.leaseStarted();
         cache.touch(holder, logTimeMs);

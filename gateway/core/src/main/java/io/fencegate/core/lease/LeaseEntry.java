@@ -22,6 +22,7 @@ final class LeaseEntry extends NameTree.Node<LeaseEntry> implements ExpiryQueue.
     private long ttlMs;
     private long deadlineMs;
     private long grantedMs;
+    private long mark;
     private boolean isReleased;
     private int slot;
 
@@ -46,6 +47,16 @@ final class LeaseEntry extends NameTree.Node<LeaseEntry> implements ExpiryQueue.
         this.ttlMs = ttlMs;
         this.deadlineMs = deadlineMs;
         isReleased = false;
+        mark = 0;
+    }
+
+    void mark(final long settledMark) {
+        mark = settledMark;
+    }
+
+    /** Returns the mark of the settled release that this lease has followed, or 0. */
+    long mark() {
+        return mark;
     }
 
     /** Returns whether no lease has started yet, because grants were withheld when the first waiter came. */

@@ -163,7 +163,10 @@ public final class LeaseTable {
      * releases get {@code LEASE_LOST}. So no late command changes the time. Watches get {@code RENEWED} with the delay,
      * and {@code RELEASED} at the end.
      *
-     * @param command uses the name, {@code token}, and {@code ttlMs} as the delay
+     * <p>A mark says that no token up to this one can write any more. The resource's next grant {@linkplain #markOf has
+     * it}, unless the table has forgotten it by then.
+     *
+     * @param command uses the name, {@code token}, {@code mark}, and {@code ttlMs} as the delay
      */
     public void release(final DecodedCommand command, final long logTimeMs) {
         final ClientEntry client = admit(CachedCommandKind.RELEASE, command, logTimeMs);
@@ -175,11 +178,19 @@ public final class LeaseTable {
                 cache.addRequest(client, CachedCommandKind.RELEASE, command, nameOf(command, lease));
         if (lease != null && lease.isHeldBy(client, command.token())) {
             leases.respond(request, LeaseVerdict.RELEASED, lease, logTimeMs);
+            if (command.mark() != 0) {
+                leases.onSettled(lease, command.mark());
+            }
             leases.release(lease, command.ttlMs(), logTimeMs);
         } else {
             leases.respondLost(request, lease, logTimeMs);
         }
         cache.touch(client, logTimeMs);
+    }
+
+    /** Returns the mark of the settled release that a live lease has followed, or 0. A sink may call this. */
+    public long markOf(final DirectBuffer name, final int offset, final int length, final long token) {
+        return leases.markOf(name, offset, length, token);
     }
 
     /**

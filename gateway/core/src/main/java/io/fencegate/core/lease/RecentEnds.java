@@ -64,7 +64,7 @@ final class RecentEnds {
     }
 
     /** Never {@link #NO_NAME}. Multiplying by an odd constant moves every byte into the upper bits. */
-    private static long hash(final DirectBuffer name, final int offset, final int length) {
+    static long hash(final DirectBuffer name, final int offset, final int length) {
         long hash = length;
         for (int i = 0; i < length; i++) {
             hash = (Long.rotateLeft(hash, 23) ^ name.getByte(offset + i) & 0xFF) * 0x9E37_79B9_7F4A_7C15L;

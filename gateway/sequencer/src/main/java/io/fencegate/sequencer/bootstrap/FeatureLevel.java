@@ -50,6 +50,9 @@ public final class FeatureLevel {
     /** Gateways enforce the access rules, which gain the rights to read and write, and sessions name their secret. */
     public static final int GATEWAY_RULES = 8;
 
+    /** A release can be settled, and the next grant then has its mark. */
+    public static final int SETTLED_RELEASES = 8;
+
     /** The highest level that this release can apply. */
     public static final int SUPPORTED = CLOCK_TOKENS;
 

@@ -22,6 +22,7 @@ import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Sealer;
+import io.fencegate.core.lease.LeaseTable;
 import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.sequencer.bootstrap.SealKeyState;
@@ -56,8 +57,16 @@ public final class EgressPublisher {
     private final KeysEncoder liveKeys = new KeysEncoder();
     private final LimitsEncoder liveLimits = new LimitsEncoder();
 
+    /** Null below the feature level that has marks. */
+    private LeaseTable markedLeases;
+
     public EgressPublisher(final Sealer sealer) {
         this.sealer = sealer;
+    }
+
+    /** From now on the block of each {@code Granted} ends with the lease's mark. Older clients skip it. */
+    public void sendMarksOf(final LeaseTable table) {
+        markedLeases = table;
     }
 
     /** Sends a {@code Detached}. */
@@ -85,9 +94,14 @@ public final class EgressPublisher {
                 .token(token)
                 .seal(sealer.seal(token, clientId, name, offset, length))
                 .ttlMs(ttlMs)
-                .remainingMs(remainingMs)
-                .putResource(name, offset, length);
-        return out.send(session, granted.encodedLength());
+                .remainingMs(remainingMs);
+        if (markedLeases != null) {
+            final long mark = markedLeases.markOf(name, offset, length, token);
+            out.buffer().putLong(granted.limit(), mark, GrantedEncoder.BYTE_ORDER);
+            out.header().blockLength(GrantedEncoder.BLOCK_LENGTH + Long.BYTES);
+            granted.limit(granted.limit() + Long.BYTES);
+        }
+        return out.send(session, granted.putResource(name, offset, length).encodedLength());
     }
 
     /** Sends a {@code Queued} with the waiter's position in the queue, from 1. */

@@ -25,6 +25,7 @@ import io.fencegate.codecs.wire.NameEncodingDecoder;
 import io.fencegate.codecs.wire.RaiseFloorDecoder;
 import io.fencegate.codecs.wire.ReleaseDecoder;
 import io.fencegate.codecs.wire.ReleaseLaterDecoder;
+import io.fencegate.codecs.wire.ReleaseSettledDecoder;
 import io.fencegate.codecs.wire.RenewDecoder;
 import io.fencegate.codecs.wire.RevokeDecoder;
 import io.fencegate.codecs.wire.SetGrantDelayDecoder;
@@ -66,6 +67,7 @@ public final class IngressAdapter {
     private final RenewDecoder renew = new RenewDecoder();
     private final ReleaseDecoder release = new ReleaseDecoder();
     private final ReleaseLaterDecoder releaseLater = new ReleaseLaterDecoder();
+    private final ReleaseSettledDecoder releaseSettled = new ReleaseSettledDecoder();
     private final DescribeLastEndDecoder describeLastEnd = new DescribeLastEndDecoder();
     private final ListLeasesDecoder listLeases = new ListLeasesDecoder();
     private final InspectLeasesDecoder inspectLeases = new InspectLeasesDecoder();
@@ -118,6 +120,7 @@ public final class IngressAdapter {
             case RenewDecoder.TEMPLATE_ID -> onRenew(buffer, offset, end);
             case ReleaseDecoder.TEMPLATE_ID -> onRelease(buffer, offset, end);
             case ReleaseLaterDecoder.TEMPLATE_ID -> onReleaseLater(buffer, offset, end);
+            case ReleaseSettledDecoder.TEMPLATE_ID -> onReleaseSettled(buffer, offset, end);
             case DescribeLastEndDecoder.TEMPLATE_ID -> onDescribeLastEnd(buffer, offset, end);
             case ListLeasesDecoder.TEMPLATE_ID -> onListLeases(buffer, offset, end);
             case InspectLeasesDecoder.TEMPLATE_ID -> onInspectLeases(buffer, offset, end);
@@ -188,6 +191,20 @@ public final class IngressAdapter {
         releaseLater.wrap(buffer, block, header.blockLength(), header.version());
         command.from(releaseLater.clientId(), releaseLater.requestId())
                 .arguments(releaseLater.token(), releaseLater.delayMs(), 0);
+        if (readLastName(buffer, block + header.blockLength(), end)) {
+            handler.onRelease(command);
+        }
+    }
+
+    private void onReleaseSettled(final DirectBuffer buffer, final int offset, final int end) {
+        final int block = offset + WireLimits.HEADER_LENGTH;
+        if (!checkBlock(buffer, block, ReleaseSettledDecoder.BLOCK_LENGTH, end)) {
+            return;
+        }
+        releaseSettled.wrap(buffer, block, header.blockLength(), header.version());
+        command.from(releaseSettled.clientId(), releaseSettled.requestId())
+                .arguments(releaseSettled.token(), 0, 0)
+                .mark(releaseSettled.mark());
         if (readLastName(buffer, block + header.blockLength(), end)) {
             handler.onRelease(command);
         }

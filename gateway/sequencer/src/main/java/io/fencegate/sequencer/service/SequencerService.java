@@ -63,6 +63,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private final TickTimer timer;
     private final ClientRoutes routes;
     private final EgressSessions sessions = new EgressSessions();
+    private final EgressPublisher egress;
     private final ResponseRouter responses;
     private final WatchRouter watches;
     private final CounterMirror mirror;
@@ -112,7 +113,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         timer = new TickTimer(bootstrapConfig.tickMs());
         final LiveLimits limits = new LiveLimits(bootstrapConfig.limits());
         routes = new ClientRoutes(limits);
-        final EgressPublisher egress = new EgressPublisher(keys.sealer());
+        egress = new EgressPublisher(keys.sealer());
         final IdentityRouter identities = new IdentityRouter(labels, this::holders);
         responses = new ResponseRouter(routes, sessions, egress, identities, counters);
         watches = new WatchRouter(sessions, new EventPublisher(), identities, counters);
@@ -489,6 +490,9 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         }
         if (features.level() >= FeatureLevel.GATEWAY_RULES) {
             table.access().governGateways();
+        }
+        if (features.level() >= FeatureLevel.SETTLED_RELEASES) {
+            egress.sendMarksOf(table);
         }
     }
 

@@ -69,6 +69,7 @@ final class ServiceFixture {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
     private final WireCommands commands = new WireCommands(buffer, 0);
     private final long offerResult;
+    private long lastMark;
 
     /** A node whose sessions take every answer. */
     ServiceFixture() {
@@ -137,6 +138,11 @@ final class ServiceFixture {
             records.add(bytes);
         });
         return records;
+    }
+
+    /** Returns the mark of the last grant, or -1 if its block has none. */
+    long lastMark() {
+        return lastMark;
     }
 
     long logPosition() {
@@ -314,11 +320,7 @@ final class ServiceFixture {
         final MessageHeaderDecoder h = new MessageHeaderDecoder().wrap(in, offset);
         said.add(sessionId + ": "
                 + switch (h.templateId()) {
-                    case GrantedDecoder.TEMPLATE_ID -> {
-                        final GrantedDecoder d = new GrantedDecoder().wrapAndApplyHeader(in, offset, h);
-                        yield "Granted client=" + d.clientId() + " request=" + d.requestId() + " token=" + d.token()
-                                + " remaining=" + d.remainingMs();
-                    }
+                    case GrantedDecoder.TEMPLATE_ID -> granted(in, offset, h);
                     case QueuedDecoder.TEMPLATE_ID -> {
                         final QueuedDecoder d = new QueuedDecoder().wrapAndApplyHeader(in, offset, h);
                         yield "Queued client=" + d.clientId() + " place=" + d.place();
@@ -368,6 +370,13 @@ final class ServiceFixture {
                                         .watchRequestId();
                     default -> rare(in, offset, h);
                 });
+    }
+
+    private String granted(final DirectBuffer in, final int offset, final MessageHeaderDecoder h) {
+        final GrantedDecoder d = new GrantedDecoder().wrapAndApplyHeader(in, offset, h);
+        lastMark = h.blockLength() == GrantedDecoder.BLOCK_LENGTH ? -1 : in.getLong(d.limit() - Long.BYTES);
+        return "Granted client=" + d.clientId() + " request=" + d.requestId() + " token=" + d.token() + " remaining="
+                + d.remainingMs();
     }
 
     private static String access(final AccessDecoder d) {

@@ -38,10 +38,8 @@ final class FirstBatchFlow {
         final FenceTable fences = context.fences();
         final int handle = open.handle();
         batch.header().target(handle, open.token(), 1, batch.header().offsetExpected());
-        // The session owns the resource only for this batch.
         fences.opened(handle, open.token(), open.clientId(), session.number());
         if (appends.tryAppend(session, batch)) {
-            fences.disown(handle, session.number());
             open.writtenWithOpen(fences);
             counters.count(Verdict.OPENED);
             counters.count(Verdict.ACCEPTED);

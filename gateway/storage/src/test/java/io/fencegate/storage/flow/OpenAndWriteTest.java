@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.packed.AppendRecords;
-import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
@@ -50,7 +49,7 @@ class OpenAndWriteTest {
         assertEquals(0, session.responses().release(session, recorder.position() - 1, Long.MAX_VALUE, rules.sink()));
         assertEquals(0, session.responses().release(session, Long.MAX_VALUE, 0, rules.sink()));
         assertEquals("OPENED_AND_WRITTEN sequenceLast=2 base=0", responseOf(session));
-        assertEquals(FenceTable.NO_SESSION, fences.user(0));
+        assertEquals(session.number(), fences.owner(0));
         assertEquals(List.of(Verdict.OPENED, Verdict.ACCEPTED), counters.verdicts);
     }
 

@@ -20,6 +20,7 @@ import io.fencegate.verification.checker.record.ExactlyOnce;
 import io.fencegate.verification.checker.record.FenceOrder;
 import io.fencegate.verification.checker.record.MonotonicResponses;
 import io.fencegate.verification.checker.record.ReportedFences;
+import io.fencegate.verification.checker.record.SkippedOpens;
 import io.fencegate.verification.history.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +104,7 @@ public final class Properties {
         checkers.add(new Exclusion(scope, findings));
         checkers.add(new ReportedFences(scope, findings));
         checkers.add(new FenceOrder(scope, findings));
+        checkers.add(new SkippedOpens(findings));
         checkers.add(new ExactlyOnce(scope, findings));
         checkers.add(new MonotonicResponses(scope, findings));
         checkers.add(new Durable(scope, findings));

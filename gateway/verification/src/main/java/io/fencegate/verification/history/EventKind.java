@@ -135,7 +135,9 @@ public enum EventKind {
     /** A holder's trim was acknowledged: resource, token, offset (it has trimmed at least up to there). */
     TRIM_ACKNOWLEDGED,
     /** A standby has taken over: resource, token, crc (its state, which is a digest of the records that it applied). */
-    STATE_BUILT;
+    STATE_BUILT,
+    /** A lock was delivered without an open, because of its mark: resource, clientId, token. */
+    OPEN_SKIPPED;
 
     private static final String CALLED = "_CALLED";
     private static final String ENDED = "_ENDED";

@@ -256,6 +256,7 @@ public final class Simulation {
         final long amount = stimulus.amount();
         switch (stimulus.kind()) {
             case ACQUIRE -> client.acquire(resource, settings.ttlMs(), amount);
+            case LOCK -> client.lock(resource, settings.ttlMs());
             case RELEASE -> client.release(resource, releaseDelayMs());
             case CANCEL -> client.cancel(resource);
             case WRITE -> client.write(resource, (int) amount);
@@ -425,7 +426,7 @@ public final class Simulation {
     }
 
     private void shareTicket(final Stimulus stimulus, final SimulatedClient from, final String resource) {
-        final Grant grant = from.grant(resource);
+        final Grant grant = from.shareTicket(resource);
         final SimulatedClient other = clients.get((stimulus.who() + 1) % clients.size());
         if (grant != null && other != from) {
             other.useTicket(grant);
@@ -449,7 +450,7 @@ public final class Simulation {
         holder.write(resource, TAKE_OVER_WRITES);
         final SimulatedClient successor = newClient();
         clients.add(successor);
-        successor.useTicket(holder.grant(resource));
+        successor.useTicket(holder.shareTicket(resource));
         successor.write(resource, TAKE_OVER_WRITES);
     }
 

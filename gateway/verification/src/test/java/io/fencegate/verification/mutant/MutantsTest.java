@@ -36,6 +36,7 @@ class MutantsTest {
                         LogMutants.ALL,
                         RegistryMutants.ALL,
                         ResizeMutants.ALL,
+                        SettledMutants.ALL,
                         SequencerLossMutants.ALL,
                         CheckInMutants.ALL,
                         CheckInMutants.OF_MEMBERS)
@@ -109,6 +110,7 @@ class MutantsTest {
                         LogMutants.ALL,
                         RegistryMutants.ALL,
                         ResizeMutants.ALL,
+                        SettledMutants.ALL,
                         SequencerLossMutants.ALL,
                         CheckInMutants.ALL,
                         CheckInMutants.OF_MEMBERS)

@@ -11,6 +11,7 @@ import io.fencegate.client.session.lease.KeeperSession;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseLoss;
 import io.fencegate.client.session.lease.LeaseResponse;
+import io.fencegate.client.session.writer.Marks;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 
@@ -67,6 +68,12 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
     private String label;
     private long releaseDelayMs;
     private long confirmationsReported;
+    private long releaseMark;
+
+    /** The token of the last grant that came from a sequencer with marks, or 0. */
+    private long tokenWithMarks;
+
+    private long grantMark;
 
     /** The token of a lease whose release the acquire may overtake, or 0. */
     private long releasingToken;
@@ -201,9 +208,28 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
 
     /** Starts to release a lease after a delay, which the sequencer keeps. Below feature level 5 that is refused. */
     public void release(final Grant held, final long delayMs, final long realNs) {
+        release(held, delayMs, Marks.NONE, realNs);
+    }
+
+    /**
+     * Like {@link #release(Grant, long, long)}, with the mark of a settled tenure: its writer is closed, and nothing else
+     * has had its seal. The mark is left out if there is a delay, or the sequencer might refuse it.
+     */
+    public void release(final Grant held, final long delayMs, final long mark, final long realNs) {
         start(State.RELEASING, held, realNs);
         releaseDelayMs = delayMs;
+        releaseMark = delayMs == 0 && hasMarks(held) ? mark : Marks.NONE;
         work();
+    }
+
+    /** Returns whether this machine has acquired a grant from a sequencer that accepts a settled release of it. */
+    public boolean hasMarks(final Grant held) {
+        return held.token() == tokenWithMarks;
+    }
+
+    /** Returns the mark of a grant that this machine has acquired, or {@link Marks#NONE}. */
+    public long markOf(final Grant held) {
+        return hasMarks(held) ? grantMark : Marks.NONE;
     }
 
     /** Stops the operation in progress and drops its command. The sequencer may still apply that command. */
@@ -306,6 +332,8 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
             final boolean isGranted = acquire.state() == AcquireSession.State.GRANTED
                     && acquire.acquire().answer().token() != releasingToken;
             grant = isGranted ? acquire.grant() : null;
+            tokenWithMarks = isGranted && acquire.acquire().answer().hasMarks() ? grant.token() : 0;
+            grantMark = acquire.acquire().answer().mark();
             end(
                     switch (acquire.state()) {
                         case GRANTED -> isGranted ? State.GRANTED : State.CANCELLED;
@@ -352,7 +380,8 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
             if (!engine.tryAdmit(this, LeaseEngine.Priority.CLEAN_UP)) {
                 return 0;
             }
-            release = LeaseCommand.release(engine.requestIds().next(), grant, releaseDelayMs);
+            release = LeaseCommand.release(engine.requestIds().next(), grant, releaseDelayMs)
+                    .settled(releaseMark);
             startCommand(release);
             return 1;
         }

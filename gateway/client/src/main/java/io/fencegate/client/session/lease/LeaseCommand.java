@@ -34,6 +34,7 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
     // The factory methods set these once.
     private long referredId;
     private boolean isAllowed;
+    private long mark;
 
     /** The argument that only one kind of command has, such as the rule of {@code CHANGE_ACCESS}; or null. */
     private Object argument;
@@ -121,6 +122,12 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
         command.referredId = delayMs;
         command.argument = grant;
         return command;
+    }
+
+    /** Makes a release without a delay settled, unless the mark is 0. That needs feature level 8. Returns this command. */
+    public LeaseCommand settled(final long settledMark) {
+        mark = settledMark;
+        return this;
     }
 
     /** Asks when the lease before a grant ended. Below feature level 5 it gets {@code MALFORMED}. */
@@ -306,6 +313,11 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
     /** {@return the delay of a release, or what is to remain of the grant delay} */
     public long delayMs() {
         return referredId;
+    }
+
+    /** {@return the mark of a settled release} */
+    public long mark() {
+        return mark;
     }
 
     /** {@return the request ID of the wait or watch to end} */

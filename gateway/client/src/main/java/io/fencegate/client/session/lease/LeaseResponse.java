@@ -21,9 +21,11 @@ public final class LeaseResponse {
     private boolean wasQueued;
     private boolean isQueueUpdated;
     private boolean isEarly;
+    private boolean hasMarks;
     private int queuePosition;
     private long token;
     private long seal;
+    private long mark;
     private long ttlMs;
     private long remainingMs;
     private long holder;
@@ -69,6 +71,21 @@ public final class LeaseResponse {
         seal = grantSeal;
         ttlMs = grantTtlMs;
         remainingMs = leftMs;
+    }
+
+    /** Adds the mark to a grant from a sequencer that has marks. It is 0 unless the previous release was settled. */
+    public void onMark(final long grantMark) {
+        hasMarks = true;
+        mark = grantMark;
+    }
+
+    /** {@return whether the sequencer accepts a settled release of this grant} */
+    public boolean hasMarks() {
+        return hasMarks;
+    }
+
+    public long mark() {
+        return mark;
     }
 
     /** Stores a queue position, from 1. Another response follows. */

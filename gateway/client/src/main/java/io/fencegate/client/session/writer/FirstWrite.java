@@ -1,17 +1,25 @@
 package io.fencegate.client.session.writer;
 
 /**
- * Sends a write that was queued before the first open together with that open. If the response is lost, the write stays
- * in flight, and the next open shows whether it was stored. Not thread-safe.
+ * Sends the oldest of the writes that were queued before the first open together with that open. If the response is
+ * lost, the write stays in flight, and the next open shows whether it was stored. Not thread-safe.
  */
 final class FirstWrite {
+    /** The grant's mark, or {@link Marks#NONE}. */
+    final long mark;
+
     private boolean isInPendingOpen;
-    private boolean needsReopen;
+    private boolean isOpenAlone;
+
+    FirstWrite(final long mark) {
+        this.mark = mark;
+    }
 
     /** Sends the writer's open, with the write if that is possible. Returns what {@link SessionPort#offerOpen} does. */
     long offerOpen(final WriterSession writer, final SessionPort port) {
         final WriteWindow window = writer.window();
-        final boolean mayWrite = writer.life().opened() == null && window.unsent() == 1 && port.canWriteWithOpen(0);
+        final boolean isFirst = writer.life().opened() == null && window.doubtful() == 0 && window.unsent() > 0;
+        final boolean mayWrite = isFirst && !isOpenAlone && port.canWriteWithOpen(0);
         final Batch batch = mayWrite ? window.unsentAsBatch(port.emptyBatch()) : null;
         isInPendingOpen = batch != null && port.canWriteWithOpen(batch.packedLength());
         if (!isInPendingOpen) {
@@ -32,14 +40,8 @@ final class FirstWrite {
         }
     }
 
-    void onWritten() {
-        needsReopen = true;
-    }
-
-    /** Returns true once after the write was stored with its open, which leaves the resource without an owner. */
-    boolean takeReopen() {
-        final boolean isDue = needsReopen;
-        needsReopen = false;
-        return isDue;
+    /** The session may have ended unnoticed, which would leave a write in it in doubt. */
+    void openAlone() {
+        isOpenAlone = true;
     }
 }

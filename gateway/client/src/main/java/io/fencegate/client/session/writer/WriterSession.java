@@ -67,6 +67,7 @@ public final class WriterSession {
     private boolean hasResponse;
     private boolean isReopening;
     private boolean wantsLargeWindow;
+    private boolean hasRefusal;
 
     /** Whether a request was refused or lost since the last success. */
     private boolean isRetrying;
@@ -124,14 +125,34 @@ public final class WriterSession {
         observer = callback;
     }
 
-    /** Lets a writer whose token is unused queue one write before its first open, which then carries it. */
-    public void allowWriteWithOpen() {
-        firstWrite = new FirstWrite();
+    /**
+     * Lets a writer whose token is unused queue writes before its first open, which then carries the oldest.
+     *
+     * @param mark the grant's mark if it is valid at this gateway, or else {@link Marks#NONE}
+     */
+    public void allowWriteWithOpen(final long mark) {
+        firstWrite = new FirstWrite(mark);
+    }
+
+    /**
+     * Returns the mark for a release that follows if this writer is closed now. That is {@link Marks#NONE} unless its fence
+     * is in force, and all its writes and trims were accepted.
+     */
+    public long settledMark() {
+        if (!life.isActive() || life.stops() > 0 || hasRefusal || window.unsettled() > 0 || isTrimRepeatDue()) {
+            return Marks.NONE;
+        }
+        return life.opened() != null ? Marks.of(life.identity(), offsetNext() > 0) : grantMark();
+    }
+
+    /** {@return the mark that was passed to {@link #allowWriteWithOpen}, or {@link Marks#NONE}} */
+    public long grantMark() {
+        return firstWrite == null ? Marks.NONE : firstWrite.mark;
     }
 
     private boolean acceptsOffers() {
         return life.acceptsOffers(window)
-                || firstWrite != null && life.state() == WriterState.OPENING && sequenceNext == 1 && window.size() == 0;
+                || firstWrite != null && life.state() == WriterState.OPENING && !window.hasAbandoned();
     }
 
     /**
@@ -190,16 +211,13 @@ public final class WriterSession {
 
     /** Opens the resource again if the last open reported no offsets, since the gateway may have them by now. */
     public void askForOffsets() {
-        if (!offsets.areKnown()) {
+        if (!offsets.areKnown() && life.state() == WriterState.OPEN) {
             askAgain();
         }
     }
 
     /** Returns an {@link OfferCode}, or 0 if the window has a free entry. */
     private long prepareOffer(final SessionPort port, final int length) {
-        if (firstWrite != null && firstWrite.takeReopen()) {
-            askAgain();
-        }
         if (!acceptsOffers()) {
             return life.state() == WriterState.CLOSED ? OfferCode.CLOSED : OfferCode.NOT_OPEN;
         }
@@ -432,6 +450,8 @@ public final class WriterSession {
         if (life.state() == WriterState.OPEN) {
             life.resume();
             wake();
+        } else if (firstWrite != null) {
+            firstWrite.openAlone();
         }
     }
 
@@ -526,7 +546,6 @@ public final class WriterSession {
     /** Handles {@code OpenedAndWritten}. The arguments describe the resource after the write. */
     public void onOpenedAndWritten(final long correlationId, final Opened found, final long offsetBase) {
         if (firstWrite != null && acceptOpenResponse(correlationId)) {
-            firstWrite.onWritten();
             validateOpen(found, offsetBase, Verdict.ACCEPTED);
         }
     }
@@ -726,6 +745,7 @@ public final class WriterSession {
 
     /** Refuses the oldest unsettled entry. A trim leaves no gap in the sequences, so only a write takes the rest along. */
     private void refuse(final Verdict refusal, final long sequenceExpected) {
+        hasRefusal = true;
         if (window.isTrimNext()) {
             settleTrim(isTrimInDoubt() ? WriteOutcome.IN_DOUBT : WriteOutcome.REFUSED, refusal, sequenceExpected);
         } else if (window.unsettled() > 0) {

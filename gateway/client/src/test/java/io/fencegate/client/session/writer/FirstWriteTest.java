@@ -29,19 +29,57 @@ class FirstWriteTest {
 
     @BeforeEach
     void sendWithTheOpen() {
-        writer.allowWriteWithOpen();
+        writer.allowWriteWithOpen(Marks.NONE);
         assertEquals(1, writer.offer(port, text("a"), 0, 1));
-        assertEquals(OfferCode.NOT_OPEN, writer.offer(port, text("b"), 0, 1));
         assertSends("open with 1");
     }
 
     @Test
-    void oneResponseSettlesItAndALaterWriteOpensAgain() {
+    void oneResponseSettlesItAndALaterWriteNeedsNoOpen() {
         writer.onOpenedAndWritten(port.openId, storing("a"), BASE);
         assertEquals("ACCEPTED ACCEPTED @40", outcome());
         assertSends();
         writer.offer(port, text("b"), 0, 1);
+        assertSends("2=b");
+    }
+
+    @Test
+    void laterWritesWaitForTheResponse() {
+        assertEquals(2, writer.offer(port, text("b"), 0, 1));
+        assertEquals(3, writer.offer(port, text("c"), 0, 1));
+        assertSends();
+        writer.onOpenedAndWritten(port.openId, storing("a"), BASE);
+        assertSends("2=b", "3=c");
+    }
+
+    @Test
+    void aLaterWriteNeverGoesWithTheOpenThatFollowsALostResponse() {
+        writer.offer(port, text("b"), 0, 1);
+        loseSession();
+        writer.onOpened(port.openId, empty(), BASE);
+        assertSends("1=a", "2=b");
+    }
+
+    @Test
+    void aGatewayThatKeepsNoOwnerIsOpenedAgain() {
+        writer.onOpenedAndWritten(port.openId, storing("a"), BASE);
+        writer.offer(port, text("b"), 0, 1);
+        assertSends("2=b");
+        writer.onRefused(2, Verdict.NOT_OPEN, 0, 0, 0);
         assertSends("open");
+        writer.onOpened(port.openId, storing("a"), BASE);
+        assertSends("2=b");
+    }
+
+    @Test
+    void theWriterIsSettledOnlyWhileAllItsWritesAreAccepted() {
+        assertEquals(Marks.NONE, writer.settledMark());
+        writer.onOpenedAndWritten(port.openId, storing("a"), BASE);
+        assertEquals(Marks.of(port.identity, true), writer.settledMark());
+        writer.offer(port, text("b"), 0, 1);
+        assertEquals(Marks.NONE, writer.settledMark());
+        writer.onRefused(2, Verdict.STORAGE_FULL, 0, 0, 0);
+        assertEquals(Marks.NONE, writer.settledMark());
     }
 
     @Test

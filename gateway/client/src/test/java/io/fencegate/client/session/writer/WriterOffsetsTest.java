@@ -63,7 +63,7 @@ class WriterOffsetsTest {
     @Test
     void aFirstOpenThatFindsForeignWritesStillGivesTheNextOffset() {
         group.add(writer, nowNs);
-        writer.allowWriteWithOpen();
+        writer.allowWriteWithOpen(Marks.NONE);
         assertEquals(1, write("mine"));
         work();
         answerOpen(-2, "a", DELETION, "b");

@@ -20,6 +20,7 @@ public final class DecodedCommand {
     private long waitRequestId;
     private long provenClientId;
     private long proof;
+    private long mark;
     private DirectBuffer nameBuffer;
     private int nameOffset;
     private int nameLength;
@@ -33,6 +34,7 @@ public final class DecodedCommand {
         waitRequestId = 0;
         provenClientId = 0;
         proof = 0;
+        mark = 0;
         return arguments(0, 0, 0);
     }
 
@@ -73,6 +75,16 @@ public final class DecodedCommand {
         this.provenClientId = provenClientId;
         this.proof = proof;
         return this;
+    }
+
+    public DecodedCommand mark(final long settledMark) {
+        mark = settledMark;
+        return this;
+    }
+
+    /** Returns the mark of a settled release, which the sequencer does not interpret. */
+    public long mark() {
+        return mark;
     }
 
     public DecodedCommand name(final DirectBuffer buffer, final int offset, final int length) {

@@ -55,6 +55,9 @@ public final class TokenSequence {
     private long leadershipTermId = NO_TERM;
     private long serial;
 
+    /** The first token since the last new leadership term, raise or restore. */
+    private long tokenAfterJump;
+
     /** Starts with a term offset of 0. */
     public TokenSequence() {
         this(0);
@@ -107,6 +110,18 @@ public final class TokenSequence {
             this.leadershipTermId = leadershipTermId;
             serial = 0;
         }
+        if (terms > 0) {
+            onJump();
+        }
+    }
+
+    private void onJump() {
+        tokenAfterJump = peek();
+    }
+
+    /** Returns whether no new leadership term, raise or restore has followed a token that was issued. */
+    public boolean isSinceLastJump(final long token) {
+        return token >= tokenAfterJump;
     }
 
     /** Issues a token above all earlier ones, or returns {@link #EXHAUSTED}. */
@@ -162,6 +177,7 @@ public final class TokenSequence {
                 return LeaseVerdict.TOKENS_EXHAUSTED;
             }
             startRound(round);
+            onJump();
             return LeaseVerdict.FLOOR_RAISED;
         }
         final boolean isEqualTermEnough = termGap % TERM_OFFSET_STEP == 0 && isSerialAbove;
@@ -170,6 +186,7 @@ public final class TokenSequence {
             return LeaseVerdict.TOKENS_EXHAUSTED;
         }
         termOffset += raisedBy;
+        onJump();
         return LeaseVerdict.FLOOR_RAISED;
     }
 
@@ -208,6 +225,7 @@ public final class TokenSequence {
         this.termOffset = termOffset;
         this.leadershipTermId = leadershipTermId;
         this.serial = serial;
+        onJump();
     }
 
     private long term() {

@@ -92,6 +92,10 @@ final class CallLog {
                 .word(loss.end()));
     }
 
+    void onOpenSkipped(final Grant grant) {
+        onCalled(EventKind.OPEN_SKIPPED, 0, grant);
+    }
+
     void onOpenCalled(final WriterSession writer, final long correlationId) {
         onOpenEnded(writer, Words.UNANSWERED, null);
         opens.put(writer, new Open(++ops, correlationId));

@@ -217,13 +217,13 @@ final class GatewayPort implements SessionPort {
                 reply.sequence(),
                 reply.generation(),
                 reply.position());
+        routes.computeIfAbsent(reply.handle(), key -> new HashMap<>()).put(reply.token(), writer);
         if (reply.kind() == ResponseKind.OPENED_AND_WRITTEN) {
             context.counters().count(FaultKind.WRITTEN_WITH_OPEN);
             calls.onOpenedAndWritten(writer, reply);
             writer.onOpenedAndWritten(reply.correlationId(), found, reply.offset());
         } else {
             calls.onOpened(writer, reply);
-            routes.computeIfAbsent(reply.handle(), key -> new HashMap<>()).put(reply.token(), writer);
             writer.onOpened(reply.correlationId(), found, reply.offset());
         }
     }

@@ -8,6 +8,7 @@ import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.Fence;
 import io.fencegate.client.session.lease.KeeperNews;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.writer.Marks;
 import io.fencegate.client.session.writer.SessionPort;
 import io.fencegate.client.session.writer.StopReason;
 import io.fencegate.client.session.writer.WriterLife;
@@ -52,6 +53,11 @@ final class Holding implements LeaseMachine.Listener {
     private LeaseCommand healStep;
     private Grant grant;
     private WriterSession writer;
+
+    /** Null unless the lease is that of a lock. */
+    private ShortLock lock;
+
+    private boolean isOpenDeferred;
     private SealRetry sealRetry;
     private long resealNs = NEVER;
     private boolean hasTriedHeal;
@@ -92,6 +98,35 @@ final class Holding implements LeaseMachine.Listener {
         startAcquire(ttlMs, waitMs);
     }
 
+    void lock(final long ttlMs, final ShortLock user) {
+        acquire(ttlMs, ttlMs);
+        lock = user;
+    }
+
+    Grant shareTicket() {
+        if (lock != null) {
+            lock.isShared = true;
+        }
+        return grant;
+    }
+
+    /** Ends the tenure of a lock if its user is done. As in the library, the writer is closed before the release. */
+    boolean tryUnlock() {
+        if (lock == null || operation != LeaseMachine.State.IDLE || !lock.isOver(writer, unwritten)) {
+            return false;
+        }
+        if (writer.window().inFlight() > 0) {
+            client.count(FaultKind.UNLOCKED_IN_DOUBT);
+        }
+        final Grant held = grant;
+        final long mark = lock.isShared ? Marks.NONE : writer.settledMark();
+        onReleaseCalled();
+        forgetGrant();
+        operation = LeaseMachine.State.RELEASING;
+        lease.release(held, 0, mark, client.realNs());
+        return true;
+    }
+
     private void startAcquire(final long ttlMs, final long waitMs) {
         forgetGrant();
         op = calls.onAcquireCalled(resource, client.clientId());
@@ -125,7 +160,18 @@ final class Holding implements LeaseMachine.Listener {
         grant = granted;
         isLost = !mayHaveLease;
         hasTriedHeal = false;
-        writer = client.openWriter(granted);
+        writer = client.newWriter(granted);
+        if (lock != null) {
+            lock.onGranted(client.realNs());
+        }
+        isOpenDeferred = lock != null && client.isValid(lease.markOf(granted));
+        if (isOpenDeferred) {
+            writer.allowWriteWithOpen(lease.markOf(granted));
+            client.count(FaultKind.OPEN_SKIPPED);
+            calls.onOpenSkipped(granted);
+            return;
+        }
+        client.start(writer);
         if (log != null) {
             log.onWriterOpened();
         }
@@ -140,6 +186,7 @@ final class Holding implements LeaseMachine.Listener {
             log.onWriterClosed();
         }
         writer = null;
+        lock = null;
         grant = null;
         resealNs = NEVER;
         unwritten = 0;
@@ -282,10 +329,18 @@ final class Holding implements LeaseMachine.Listener {
                 writer.reopen();
             }
         }
-        if (log != null) {
+        if (lock != null && lock.takeWrites(client.realNs())) {
+            write(lock.writes);
+        }
+        if (isOpenDeferred && unwritten > 0) {
+            isOpenDeferred = false;
+            client.start(writer);
+        }
+        if (log != null && !isOpenDeferred) {
             log.offer(writer, gateway);
         }
-        while (unwritten > 0 && (log == null || !log.isTakingOver())) {
+        final boolean mayWrite = writer.life().state() != WriterState.OPENING || writer.grantMark() != Marks.NONE;
+        while (mayWrite && unwritten > 0 && (log == null || !log.isTakingOver())) {
             final int length = 8 + random.below(40);
             final UnsafeBuffer payload = new UnsafeBuffer(client.nextPayload(length));
             final long sequence = writer.offer(gateway, payload, 0, length);

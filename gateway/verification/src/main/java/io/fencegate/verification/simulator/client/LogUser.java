@@ -1,6 +1,7 @@
 package io.fencegate.verification.simulator.client;
 
 import io.fencegate.client.session.writer.Batch;
+import io.fencegate.client.session.writer.Marks;
 import io.fencegate.client.session.writer.SessionPort;
 import io.fencegate.client.session.writer.Trim;
 import io.fencegate.client.session.writer.WriteOutcome;
@@ -123,7 +124,7 @@ final class LogUser {
         if (writer.life().state() == WriterState.OPENING) {
             if (isFirstWriteDue) {
                 isFirstWriteDue = false;
-                writer.allowWriteWithOpen();
+                writer.allowWriteWithOpen(Marks.NONE);
                 append(writer, gateway, 1 + random.below(BATCH_COUNT_MAX), Long.BYTES);
             }
             return;

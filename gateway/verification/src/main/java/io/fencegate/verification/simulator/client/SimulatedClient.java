@@ -6,6 +6,8 @@ import io.fencegate.client.session.PatientClock;
 import io.fencegate.client.session.RequestIds;
 import io.fencegate.client.session.engine.LeaseEngine;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.writer.Marks;
+import io.fencegate.client.session.writer.SessionPort;
 import io.fencegate.client.session.writer.WindowPool;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
@@ -96,6 +98,15 @@ public final class SimulatedClient extends Actor {
         final Holding holding = holding(resource);
         if (isUp() && holding.isIdle()) {
             holding.acquire(ttlMs, waitMs);
+            wake(0);
+        }
+    }
+
+    /** Starts one short tenure of a lock, unless the client has the lease or has asked already. */
+    public void lock(final String resource, final long ttlMs) {
+        final Holding holding = holding(resource);
+        if (isUp() && holding.isIdle()) {
+            holding.lock(ttlMs, new ShortLock(random));
             wake(0);
         }
     }
@@ -204,6 +215,11 @@ public final class SimulatedClient extends Actor {
         return holding(resource).grant();
     }
 
+    /** Like {@link #grant}, for another process that is going to write with it. */
+    public Grant shareTicket(final String resource) {
+        return holding(resource).shareTicket();
+    }
+
     /** Returns whether the library would tell its application now that it holds a resource's lease. */
     public boolean isConfirmed(final String resource) {
         return isUp() && holdings.containsKey(resource) && holding(resource).isConfirmed();
@@ -279,6 +295,10 @@ public final class SimulatedClient extends Actor {
         writers.work(nowNs, gateway);
         for (final Holding holding : open) {
             holding.recordOutcomes();
+            if (holding.tryUnlock()) {
+                wake(0);
+                continue;
+            }
             if (heals && holding.tryHeal() || context.hasCheckIns() && holding.tryReseal()) {
                 wake(0);
             }
@@ -292,8 +312,17 @@ public final class SimulatedClient extends Actor {
         }
     }
 
-    WriterSession openWriter(final Grant grant) {
-        final WriterSession writer = isPolling
+    /** Returns whether a grant with this mark needs no open, as {@code GatewayLink} does. */
+    boolean isValid(final long mark) {
+        return gateway.number() != SessionPort.NONE && Marks.isValidAt(mark, gateway.identity());
+    }
+
+    void start(final WriterSession writer) {
+        writers.add(writer, writersClock.advance(clockNs()));
+    }
+
+    WriterSession newWriter(final Grant grant) {
+        return isPolling
                 ? new WriterSession(
                         grant,
                         new WriteWindow(WRITES_MAX, PAYLOADS_LENGTH_MAX),
@@ -301,8 +330,6 @@ public final class SimulatedClient extends Actor {
                         context.writeTimeoutNs(),
                         jitter)
                 : new WriterSession(grant, windows, context.times(), context.writeTimeoutNs(), jitter);
-        writers.add(writer, writersClock.advance(clockNs()));
-        return writer;
     }
 
     void count(final FaultKind fault) {

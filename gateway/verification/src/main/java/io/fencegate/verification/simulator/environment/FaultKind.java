@@ -210,7 +210,11 @@ public enum FaultKind {
     /** A new leader lacks acknowledged entries, after such a grant. */
     SUFFIX_LOST_IN_CLOCK_RANGE("suffix lost in the clock range"),
     /** The sequencer continues in a new log, after such a grant. */
-    RESIZED_IN_CLOCK_RANGE("resize in the clock range");
+    RESIZED_IN_CLOCK_RANGE("resize in the clock range"),
+    /** A lock is delivered without an open. */
+    OPEN_SKIPPED("open skipped after a settled release"),
+    /** A lock is released with a write that has no response. */
+    UNLOCKED_IN_DOUBT("unlock with a write in doubt");
 
     private final String text;
 
@@ -232,7 +236,7 @@ public enum FaultKind {
         kinds.remove(LIMIT_SET);
         kinds.remove(FALSE_PROOF);
         kinds.removeAll(EnumSet.range(JOURNAL_REFUSED, JOURNAL_REPEATED));
-        kinds.removeAll(EnumSet.range(SEQUENCER_ROLLED_BACK, RESIZED_IN_CLOCK_RANGE));
+        kinds.removeAll(EnumSet.range(SEQUENCER_ROLLED_BACK, UNLOCKED_IN_DOUBT));
         return kinds;
     }
 

@@ -16,7 +16,9 @@ public enum SimulationMode {
     /** A replicated gateway whose members check in. */
     REPLICATED_ROLLBACKS(true, true, MemberRollbackPlans::of),
     /** A single or a replicated gateway, whose sequencer is resized. */
-    RESIZES(false, false, ResizePlans::of);
+    RESIZES(false, false, ResizePlans::of),
+    /** Any kind of gateway, with many short tenures whose releases are settled. */
+    SETTLED(false, false, SettledPlans::of);
 
     private final boolean isReplicated;
     private final boolean hasRollbacks;
@@ -43,6 +45,17 @@ public enum SimulationMode {
 
     /** {@return a new set of the faults that {@code verify} reports in this mode} */
     public Set<FaultKind> faultKinds() {
+        if (this == SETTLED) {
+            return EnumSet.of(
+                    FaultKind.OPEN_SKIPPED,
+                    FaultKind.UNLOCKED_IN_DOUBT,
+                    FaultKind.WRITTEN_WITH_OPEN,
+                    FaultKind.TICKET_SHARED,
+                    FaultKind.ZOMBIE_WROTE,
+                    FaultKind.GATEWAY_KILLED,
+                    FaultKind.TERM_CHANGED,
+                    FaultKind.SUFFIX_LOST);
+        }
         if (this == RESIZES) {
             return EnumSet.of(
                     FaultKind.SEQUENCER_RESIZED,

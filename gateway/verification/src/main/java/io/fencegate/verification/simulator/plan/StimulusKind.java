@@ -145,7 +145,10 @@ public enum StimulusKind {
     /** The sequencer is retired, and continues with 1, 3 or 5 nodes. Only ResizePlans draws it. */
     RESIZE(false, 0),
     /** An operator raises the token floor to the present time in the clock range. Only ResizePlans draws it. */
-    RAISE_TO_CLOCK(false, 0);
+    RAISE_TO_CLOCK(false, 0),
+
+    /** A client locks, writes a little and unlocks, with a settled release if it can. Only SettledPlans draws it. */
+    LOCK(false, 0);
 
     private final boolean isFault;
     private final int weight;

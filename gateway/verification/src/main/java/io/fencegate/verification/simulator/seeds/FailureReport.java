@@ -35,6 +35,9 @@ public final class FailureReport {
         if (plan.has(StimulusKind.RESIZE)) {
             return "--resizes ";
         }
+        if (plan.has(StimulusKind.LOCK)) {
+            return "--settled ";
+        }
         final RunSettings settings = plan.settings();
         return (settings.replicas().isReplicated() ? "--replicated " : "")
                 + (settings.cluster().hasCheckIns() ? "--rollbacks " : "");

@@ -59,6 +59,9 @@ public final class VerifyCommand extends TestCommand {
     @Option(names = "--resizes", description = "Retire the sequencer, and continue it with 1, 3 or 5 nodes.")
     private boolean hasResizes;
 
+    @Option(names = "--settled", description = "Add many short tenures, whose locks skip the open if they can.")
+    private boolean isSettled;
+
     @Option(names = "--threads", paramLabel = "N", description = "Number of parallel runs. Default: one per processor.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
@@ -82,6 +85,9 @@ public final class VerifyCommand extends TestCommand {
         if (hasResizes && (isReplicated || hasRollbacks)) {
             throw usage("--resizes chooses its gateways itself; leave out --replicated and --rollbacks");
         }
+        if (isSettled && (isReplicated || hasRollbacks || hasResizes)) {
+            throw usage("--settled chooses its gateways itself; leave out --replicated, --rollbacks and --resizes");
+        }
         final long beginNs = System.nanoTime();
         final SeedRun run = new SeedRun(mode(), from, seeds);
         run.start(threads);
@@ -96,6 +102,9 @@ public final class VerifyCommand extends TestCommand {
     }
 
     private SimulationMode mode() {
+        if (isSettled) {
+            return SimulationMode.SETTLED;
+        }
         return hasResizes ? SimulationMode.RESIZES : SimulationMode.of(isReplicated, hasRollbacks);
     }
 

@@ -205,6 +205,11 @@ public final class CommandTenure extends LeaseTenure {
     }
 
     @Override
+    boolean isSealShared() {
+        return true;
+    }
+
+    @Override
     boolean isReleaseHeldBack(final long nowNs) {
         return holdCount() > 0;
     }

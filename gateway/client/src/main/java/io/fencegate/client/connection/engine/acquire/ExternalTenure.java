@@ -9,6 +9,7 @@ import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.external.LockService;
 import io.fencegate.client.link.Server;
+import io.fencegate.client.session.writer.Marks;
 
 /** A {@link Tenure} whose lock comes from a {@link LockService}, through an {@link ExternalHolder}. */
 final class ExternalTenure extends Tenure {
@@ -41,7 +42,7 @@ final class ExternalTenure extends Tenure {
         if (holder.lock() == null || !loop.hasClient()) {
             return false;
         }
-        open(holder.lock().grant(), nowNs);
+        open(holder.lock().grant(), Marks.NONE, nowNs);
         return moveTo(State.OPENING);
     }
 

@@ -58,7 +58,8 @@ final class LeaseRelease {
         if (!loop.hasClient()) {
             return state;
         }
-        tenure.lease().release(tenure.granted(), Math.min(LockRequest.ceilMs(delayNs), DELAY_MAX_MS), nowNs);
+        final long delayMs = Math.min(LockRequest.ceilMs(delayNs), DELAY_MAX_MS);
+        tenure.lease().release(tenure.granted(), delayMs, tenure.releaseMark(), nowNs);
         return State.PENDING;
     }
 

@@ -17,6 +17,7 @@ import io.fencegate.client.link.Server;
 import io.fencegate.client.session.engine.LeaseMachine;
 import io.fencegate.client.session.engine.TickCheck;
 import io.fencegate.client.session.lease.KeeperNews;
+import io.fencegate.client.session.writer.Marks;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.util.concurrent.TimeUnit;
@@ -75,8 +76,18 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
         final boolean isTick = waiter.isTry && request.minimumHoldNs() > 0;
         tick = isTick ? new TickCheck(granted, request.minimumHoldNs(), waiter.createdNs, nowNs) : null;
         lease.keep(ttlMs, nowNs);
-        open(granted, nowNs);
+        open(granted, isSealShared() ? Marks.NONE : lease.markOf(granted), nowNs);
         return State.OPENING;
+    }
+
+    /** Whether another process may get the ticket. Such a tenure always opens, and is never settled. */
+    boolean isSealShared() {
+        return false;
+    }
+
+    /** Returns the mark for the release of {@link #granted()}. */
+    final long releaseMark() {
+        return granted == grant() && !isSealShared() ? settledMark() : Marks.NONE;
     }
 
     @Override
@@ -287,7 +298,9 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
     @Override
     protected boolean mayOverlap(final Waiter next) {
         return isReleasing()
-                && waiter.request.isSingleWrite()
+                && isReleasedInBackground()
+                && waiter.request.isRenewed()
+                && waiter.request.minimumHoldNs() == 0
                 && granted == grant()
                 && !isLost()
                 && release.firstFailure() == null

@@ -14,7 +14,7 @@ import java.util.Set;
  * The queue of one connection's threads for one name. Guarded by the loop's mutex.
  *
  * <p>All threads share a clientId, and the sequencer returns a holder its own grant. So the slot runs one
- * {@link Tenure} at a time, to its end: that gives every tenure a new token. Only the release of a single write
+ * {@link Tenure} at a time, to its end: that gives every tenure a new token. Only a release in the background
  * overlaps the next acquire, which then refuses the old token.
  *
  * <p>Its table runs it only after {@link #run()} or at a time passed to {@link #hasPassed}.
@@ -207,6 +207,10 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     /** Returns the current tenure, or null. */
     Tenure tenure() {
         return tenure;
+    }
+
+    BackgroundRelease backgroundRelease() {
+        return table.backgroundRelease;
     }
 
     public Tenure predecessor() {

@@ -6,7 +6,6 @@ import io.fencegate.client.connection.engine.future.Futures;
 import io.fencegate.client.connection.engine.jvm.Heap;
 import io.fencegate.client.connection.engine.loop.Activity;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
-import io.fencegate.client.connection.engine.loop.LoopIdle;
 import io.fencegate.client.connection.engine.loop.LoopLocks;
 import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.connection.engine.loop.Task;
@@ -50,8 +49,7 @@ public final class LockTable implements Task, LoopLocks {
     private static final BiFunction<LockTable, String, Tenure> OWN_TENURE = LockTable::ownTenure;
     private static final BiConsumer<AcquireFuture<?>, Error> FAIL = AcquireFuture::completeExceptionally;
 
-    /** When the last {@link SingleWrite} ended. It needs no mutex. */
-    volatile long singleWriteEndedNs = System.nanoTime() - LoopIdle.LINGER_NS;
+    final BackgroundRelease backgroundRelease;
 
     private final Map<String, LockSlot> slots = new HashMap<>();
     private final WakeupScheduler<LockSlot> scheduler = new WakeupScheduler<>();
@@ -80,6 +78,7 @@ public final class LockTable implements Task, LoopLocks {
         this.loop = loop;
         this.source = source;
         this.timers = new Timers(loop);
+        this.backgroundRelease = new BackgroundRelease(loop);
         loop.setLocks(this);
         loop.add(timers);
         loop.add(this);
@@ -348,6 +347,7 @@ public final class LockTable implements Task, LoopLocks {
 
     private Waiter enqueue(final LockRequest request, final long waitNs) {
         final Waiter waiter = new Waiter(request, waitNs > 0, Thread.currentThread());
+        waiter.isInSeries = backgroundRelease.isInSeries(waiter.createdNs);
         try {
             loop.locked(this, waiter, LockTable::addToSlot);
             loop.callers().cycleUntil(waiter, Waiter::isDoneOrQueued, waitNs > 0 ? waitNs : Long.MAX_VALUE);

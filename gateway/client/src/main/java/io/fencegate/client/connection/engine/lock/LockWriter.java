@@ -16,6 +16,7 @@ import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.gateway.WriterErrors;
 import io.fencegate.client.link.Server;
 import io.fencegate.client.session.writer.Batch;
+import io.fencegate.client.session.writer.Marks;
 import io.fencegate.client.session.writer.OfferCode;
 import io.fencegate.client.session.writer.Request;
 import io.fencegate.client.session.writer.ResourceTail;
@@ -57,10 +58,19 @@ public final class LockWriter implements Polled {
     private static final long BURST_POLL_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final int BURST_WRITES_MIN = 8;
 
+    /** A deferred open follows after this time if the resource has no record, so that its fence is not reclaimed. */
+    private static final long EMPTY_UNOPENED_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final ClientLoop loop;
     private final Tenure tenure;
     private final GatewayLink gateway;
     private final WriterSession session;
+    private final long createdNs = System.nanoTime();
+
+    /** Whether the lock is delivered before its resource is opened. */
+    private final boolean isOpenDeferred;
+
+    private boolean hasStarted;
 
     /** The number of the application's futures that are not complete. Null before the first. */
     private AtomicInteger uncompleted;
@@ -73,7 +83,7 @@ public final class LockWriter implements Polled {
     /** How many of those are trims. */
     private int trimsTimedOut;
 
-    private long progressNs = System.nanoTime();
+    private long progressNs = createdNs;
     private long polledNs;
     private int offersSincePoll;
 
@@ -105,17 +115,38 @@ public final class LockWriter implements Polled {
         }
     }
 
-    /** Starts to open the grant's resource. {@code onChange} runs when it opens, stops or has an outcome. */
-    LockWriter(final ClientLoop loop, final Tenure tenure, final Grant grant, final Runnable onChange) {
+    /**
+     * Starts to open the grant's resource, or defers that to the first write. {@code onChange} runs when it opens, stops
+     * or has an outcome.
+     */
+    LockWriter(
+            final ClientLoop loop, final Tenure tenure, final Grant grant, final long mark, final Runnable onChange) {
         this.loop = loop;
         this.tenure = tenure;
         this.gateway = loop.client().gatewayLink(grant.resource());
-        this.session = gateway.open(grant, loop.windows(), NO_TIMEOUT_NS);
+        this.session = gateway.newWriter(grant, loop.windows(), NO_TIMEOUT_NS);
         session.observe(onChange);
+        final boolean isMarked = gateway.isValid(mark);
+        // Without a session the open goes first, so that a known outage leaves no write in doubt.
+        isOpenDeferred = isMarked || tenure.waiter.request.isSingleWrite() && gateway.session() != null;
+        if (isOpenDeferred) {
+            session.allowWriteWithOpen(isMarked ? mark : Marks.NONE);
+            // Schedules the check.
+            isOpenDue(createdNs);
+        } else {
+            startOpen();
+        }
     }
 
-    void allowWriteWithOpen() {
-        session.allowWriteWithOpen();
+    private boolean isOpenDue(final long nowNs) {
+        return !hasStarted && !knowsOfRecord() && tenure.slot.hasPassed(createdNs + EMPTY_UNOPENED_MAX_NS, nowNs);
+    }
+
+    private void startOpen() {
+        if (!hasStarted && !isClosed()) {
+            gateway.start(session);
+            hasStarted = true;
+        }
     }
 
     public Receipt write(final byte[] payload) {
@@ -186,6 +217,7 @@ public final class LockWriter implements Polled {
     private <T> T withOffsets(final Function<WriterSession, T> query) {
         loop.update(() -> {
             tenure.checkHeld();
+            startOpen();
             session.askForOffsets();
         });
         final AtomicReference<T> value = new AtomicReference<>();
@@ -202,15 +234,20 @@ public final class LockWriter implements Polled {
      */
     void checkEmpty() {
         loop.update(() -> {
-            if (session.offsetNext() > 0) {
+            if (knowsOfRecord()) {
+                startOpen();
                 session.askAgain();
             }
         });
         await(() -> !isReopening());
     }
 
+    private boolean knowsOfRecord() {
+        return session.life().opened() == null ? Marks.hasRecord(session.grantMark()) : session.offsetNext() > 0;
+    }
+
     private boolean isReopening() {
-        if (session.offsetNext() <= 0) {
+        if (!knowsOfRecord()) {
             return false;
         }
         poll();
@@ -334,6 +371,7 @@ public final class LockWriter implements Polled {
         if (hasPending() && newest() != null && newest().isBlockingAndConditional()) {
             return false;
         }
+        startOpen();
         final long sequence = send(write.content, write.future != null);
         if (sequence == OfferCode.TOO_LARGE) {
             throw write.content instanceof Batch batch
@@ -418,7 +456,7 @@ public final class LockWriter implements Polled {
 
     /** Returns when this writer's requests last came closer to their responses, but no time before {@code sinceNs}. */
     long progressNs(final long sinceNs) {
-        if (session.isAwaitingTurn()) {
+        if (hasStarted && session.isAwaitingTurn()) {
             progressNs = gateway.progressNs(progressNs);
         }
         return sinceNs + Math.max(0, progressNs - sinceNs);
@@ -446,10 +484,14 @@ public final class LockWriter implements Polled {
         }
     }
 
-    /** Reports outcomes and timeouts after the client's duty cycle. Returns whether it completed a write. */
+    /** Reports outcomes and timeouts after the client's duty cycle. Returns whether there was progress. */
     boolean work(final long nowNs) {
         if (isClosed()) {
             return false;
+        }
+        if (isOpenDue(nowNs)) {
+            startOpen();
+            return true;
         }
         final int pendingBefore = session.window().size() - timedOut;
         reportOutcomes();
@@ -462,8 +504,14 @@ public final class LockWriter implements Polled {
         return session.window().size() - timedOut != pendingBefore;
     }
 
+    /** Whether the lock need not wait for the open any longer. */
     boolean isOpen() {
-        return session.life().opened() != null;
+        return isOpenDeferred || session.life().opened() != null;
+    }
+
+    /** See {@link WriterSession#settledMark}. */
+    long settledMark() {
+        return session.settledMark();
     }
 
     /** Whether a write has no result yet. */
@@ -490,7 +538,8 @@ public final class LockWriter implements Polled {
         timeOutPending();
         final boolean isOutermost = gateway.thread().enter();
         try {
-            gateway.close(session, keepsFence);
+            // A fence with a record is not reclaimed anyway, so a short tenure saves the message.
+            gateway.close(session, keepsFence || isOpenDeferred && session.offsetNext() > 0);
         } finally {
             gateway.thread().exit(isOutermost);
         }

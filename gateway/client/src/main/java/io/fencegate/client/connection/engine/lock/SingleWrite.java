@@ -1,7 +1,6 @@
 package io.fencegate.client.connection.engine.lock;
 
 import io.fencegate.client.connection.engine.loop.ClientLoop;
-import io.fencegate.client.connection.engine.loop.LoopIdle;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.GatewayWentBackException;
 import io.fencegate.client.error.LockLostException;
@@ -22,14 +21,10 @@ final class SingleWrite<T> {
     private final LockTable locks;
     private final Function<LockWriter, T> write;
 
-    /** Whether this call has followed another at once, so that one more is likely. */
-    private final boolean isInSeries;
-
     SingleWrite(final ClientLoop loop, final LockTable locks, final Function<LockWriter, T> write) {
         this.loop = loop;
         this.locks = locks;
         this.write = write;
-        isInSeries = loop.callers().areCallsSlow() && System.nanoTime() - locks.singleWriteEndedNs < LoopIdle.LINGER_NS;
     }
 
     T run(final LockRequest request) throws InterruptedException {
@@ -62,7 +57,7 @@ final class SingleWrite<T> {
     private T attempt(final LockRequest request) throws InterruptedException {
         final Tenure tenure = locks.acquire(request, Long.MAX_VALUE);
         try {
-            return write.apply(loop.locked(tenure, Tenure::openForWrite));
+            return write.apply(tenure.writes());
         } catch (final WriteUnansweredException unanswered) {
             throw WriteUnansweredException.ofEndedLock(unanswered);
         } finally {
@@ -73,37 +68,12 @@ final class SingleWrite<T> {
     /** A full heap must neither hide the write's outcome nor keep the lock, which the application cannot release. */
     private void release(final Tenure tenure) {
         try {
-            if (isInSeries && !loop.locked(tenure.slot, LockSlot::hasWaiter)) {
-                deferRelease(tenure);
-            } else {
-                sendRelease(tenure);
-            }
-            locks.singleWriteEndedNs = System.nanoTime();
+            locks.backgroundRelease.start(tenure, tenure.latestHold());
         } catch (final Error error) {
             tenure.waiter.hasFailedToRelease = true;
             if (!OutOfMemory.isCauseOf(error)) {
                 throw error;
             }
         }
-    }
-
-    /** Leaves the release to the next call's duty cycle. Alone, it would start a sync that the next acquire must wait out. */
-    private void deferRelease(final Tenure tenure) {
-        loop.idle().linger();
-        loop.locked(tenure, tenure.latestHold(), Tenure::drop);
-        loop.idle().interruptSleep();
-    }
-
-    /** Sends the release on this thread. Any later duty cycle takes its response, unless another thread waits for it. */
-    private void sendRelease(final Tenure tenure) {
-        loop.locked(tenure, tenure.latestHold(), Tenure::drop);
-        loop.callers().cycleOnce();
-        if (loop.locked(tenure, SingleWrite::needsLoop)) {
-            loop.wake();
-        }
-    }
-
-    private static boolean needsLoop(final Tenure tenure) {
-        return tenure.slot.hasWaiter() || !tenure.isReleasing() && !tenure.isDone();
     }
 }

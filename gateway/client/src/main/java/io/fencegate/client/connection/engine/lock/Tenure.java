@@ -10,6 +10,7 @@ import io.fencegate.client.connection.engine.loop.LossReason;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.link.Server;
+import io.fencegate.client.session.writer.Marks;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
 import java.time.Duration;
@@ -77,6 +78,8 @@ public abstract class Tenure {
 
     private long openedNs;
     private long lossSeenNs;
+    private long settledMark;
+    private boolean isReleasedInBackground;
     private boolean outlivesClose;
     private boolean isLossSeen;
     private boolean isDisposed;
@@ -316,6 +319,23 @@ public abstract class Tenure {
         throwIfReleasedWithFailure();
     }
 
+    /** Like {@link #close}, but does not wait for the sequencer. */
+    public void closeInBackground(final Holds.Hold hold) {
+        slot.backgroundRelease().start(this, hold);
+        throwIfReleasedWithFailure();
+    }
+
+    /** Like {@link #drop}. The next acquire of this name may overlap the release. */
+    boolean dropInBackground(final Holds.Hold hold) {
+        final boolean wasLast = drop(hold);
+        isReleasedInBackground = wasLast;
+        return wasLast;
+    }
+
+    protected final boolean isReleasedInBackground() {
+        return isReleasedInBackground;
+    }
+
     /** Once the last hold is given up, throws a write's failure that the application has not seen. */
     public void throwIfReleasedWithFailure() {
         if (holds.count() == 0) {
@@ -404,10 +424,18 @@ public abstract class Tenure {
 
     /** The second half. {@code spentNs} counts towards the wait for the sequencer. */
     public void finishRelease(final boolean mustWait, final long spentNs) {
-        if (mustWait && writes != null) {
-            writes.awaitPending();
+        if (mustWait) {
+            awaitWrites();
         }
         awaitReleaseIf(mustWait, spentNs);
+    }
+
+    /** Called without the mutex. */
+    void awaitWrites() {
+        final LockWriter current = writes;
+        if (current != null) {
+            current.awaitPending();
+        }
     }
 
     /** Keeps the lease beyond its last hold, until {@link #stopRetaining}. Returns false if it is lost or released. */
@@ -553,27 +581,18 @@ public abstract class Tenure {
         }
     }
 
-    /** Starts to raise the fence for a new grant. */
-    protected final void open(final Grant granted, final long nowNs) {
+    /** Starts to raise the fence for a new grant, unless its mark or a single write leaves that to the first write. */
+    protected final void open(final Grant granted, final long mark, final long nowNs) {
         grant = granted;
         openedNs = nowNs;
         isDisposed = false;
-        // Without a session the open goes first, so that a known outage leaves no write in doubt.
-        final boolean isDeferred = loop.hasGateway()
-                && waiter.request.isSingleWrite()
-                && loop.client().gatewayLink(granted.resource()).session() != null;
-        writes = loop.hasGateway() && !isDeferred ? new LockWriter(loop, this, granted, slot) : null;
+        settledMark = Marks.NONE;
+        writes = loop.hasGateway() ? new LockWriter(loop, this, granted, mark, slot) : null;
     }
 
-    /** Returns the writer of a single write, and starts it if its open was deferred for that write. */
-    final LockWriter openForWrite() {
-        loop.checkGateway();
-        checkHeld();
-        if (writes == null) {
-            writes = new LockWriter(loop, this, grant, slot);
-            writes.allowWriteWithOpen();
-        }
-        return writes;
+    /** Returns the mark for the release, once the writer is closed. See {@link LockWriter#settledMark}. */
+    protected final long settledMark() {
+        return settledMark;
     }
 
     protected final boolean isOpen() {
@@ -696,6 +715,7 @@ public abstract class Tenure {
             notifyEnded();
             stopRenewing();
             if (writes != null) {
+                settledMark = isLost() ? Marks.NONE : writes.settledMark();
                 writes.close(false);
                 warnOfUnseenFailure();
             }

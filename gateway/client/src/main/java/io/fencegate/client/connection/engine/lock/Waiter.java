@@ -34,6 +34,9 @@ public final class Waiter extends CompletableFuture<Tenure> {
     /** Whether a full heap has kept a single write from giving up its hold. Any thread may set it. */
     volatile boolean hasFailedToRelease;
 
+    /** See {@link BackgroundRelease#isInSeries}. It is set before the request is queued. */
+    boolean isInSeries;
+
     /** Ends the wait or the grace period of an asynchronous request. */
     Timers.Timer timer;
 
