@@ -54,6 +54,7 @@ class CommandsTest extends ProxyFixture {
         assertEquals("+OK", run("FG.RELEASE u", "release u", null));
         assertEquals("[:70 'u']", run("FG.RENEW t TTL 70", "renew t 70", new Renewed(70, "u")));
         assertEquals("+OK", run("FG.RELEASE u AFTER 9", "release u 9", null));
+        assertEquals("+OK", run("FG.RELEASE u SETTLED", "releaseSettled u", null));
         assertEquals("[:8 :1]", run("FG.LASTEND u", "lastEnd u", new LastEnd(8, true)));
         assertEquals(
                 "['resource' 'a' 'token' '7' 'clientId' '00000000000000ff' 'ttlMs' :500 'remainingMs' :40 'waiters' :2"

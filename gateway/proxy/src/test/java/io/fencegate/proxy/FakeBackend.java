@@ -208,6 +208,11 @@ final class FakeBackend implements Backend {
         }
 
         @Override
+        public void releaseSettled(final String ticket, final Result<Void> result) {
+            add(result, "releaseSettled", ticket);
+        }
+
+        @Override
         public void lastEnd(final String ticket, final Result<LastEnd> result) {
             add(result, "lastEnd", ticket);
         }

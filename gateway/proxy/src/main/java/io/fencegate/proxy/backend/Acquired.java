@@ -1,7 +1,7 @@
 package io.fencegate.proxy.backend;
 
 /**
- * A lease whose fence is raised.
+ * A lease whose earlier holders can no longer write.
  *
  * @param ticket the grant as text
  * @param token its fencing token

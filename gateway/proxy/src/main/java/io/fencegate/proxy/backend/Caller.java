@@ -45,7 +45,7 @@ public interface Caller {
         return false;
     }
 
-    /** Acquires a lease and raises its fence. The value is null if the lock is still taken after the wait. */
+    /** Acquires a lease and fences its earlier holders. The value is null if the lock is still taken after the wait. */
     void acquire(String name, long ttlMs, long waitMs, Result<Acquired> result);
 
     /**
@@ -65,6 +65,12 @@ public interface Caller {
      * long as the sequencer remembers.
      */
     void release(String ticket, long delayMs, Result<Void> result);
+
+    /**
+     * Like {@link #release} without a delay, for a holder that vouches for its ticket: nobody else has had it, each write
+     * with it was sent once and succeeded, and none will follow. The next holder may then skip the open.
+     */
+    void releaseSettled(String ticket, Result<Void> result);
 
     /** Asks when the lease before a ticket's ended. */
     void lastEnd(String ticket, Result<LastEnd> result);

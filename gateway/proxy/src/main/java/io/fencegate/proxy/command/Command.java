@@ -10,7 +10,7 @@ enum Command {
     APPEND("FG.APPEND", 3, Integer.MAX_VALUE, "ticket offset|* payload [payload ...]"),
     ACQUIRE("FG.ACQUIRE", 2, 10, "name ttl-ms [WAIT ms] [ID id [SERIAL n] [BLOCK ms]]"),
     RENEW("FG.RENEW", 1, 3, "ticket [TTL ms]"),
-    RELEASE("FG.RELEASE", 1, 3, "ticket [AFTER ms]"),
+    RELEASE("FG.RELEASE", 1, 3, "ticket [AFTER ms|SETTLED]"),
     GET("FG.GET", 1, 1, "name"),
     READ("FG.READ", 2, 7, "name offset|first|next|BOOKMARK bookmark [COUNT n] [BLOCK ms]"),
     FEED("FG.FEED", 2, 6, "prefix bookmark|start|first|next [COUNT n] [BLOCK ms]"),

@@ -71,6 +71,11 @@ final class FencegateCommands {
 
     static void release(final Session session, final Call call, final Arguments arguments) {
         final String ticket = session.ticket(arguments.bytes());
+        if (arguments.accept("SETTLED")) {
+            arguments.end();
+            session.caller().releaseSettled(ticket, call.result(Replies::ok));
+            return;
+        }
         final long delayMs = arguments.accept("AFTER") ? arguments.number("AFTER", 0, LeaseLimits.TTL_MAX_MS) : 0;
         arguments.end();
         session.caller().release(ticket, delayMs, call.result(Replies::ok));

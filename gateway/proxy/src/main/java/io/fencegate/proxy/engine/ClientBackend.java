@@ -225,6 +225,11 @@ public final class ClientBackend implements Backend {
         } while (condition.getAsBoolean() && System.nanoTime() - deadlineNs < 0);
     }
 
+    /** Returns the number of responses in the session of the proxy's own login with a resource's gateway. */
+    long gatewayResponses(final String resource) {
+        return own.client.gatewayLink(resource).session().responses();
+    }
+
     @Override
     public void close() {
         if (isClosed) {

@@ -15,6 +15,7 @@ import io.fencegate.client.semaphore.FreeSlotsQuery;
 import io.fencegate.client.semaphore.SemaphoreNames;
 import io.fencegate.client.session.lease.InspectedLease;
 import io.fencegate.client.session.lease.WaiterPage;
+import io.fencegate.client.session.writer.Marks;
 import io.fencegate.client.session.writer.Trim;
 import io.fencegate.codecs.FetchModes;
 import io.fencegate.core.grant.Grant;
@@ -147,7 +148,16 @@ final class ClientCaller implements Caller {
     public void release(final String ticket, final long delayMs, final Result<Void> result) {
         final Grant grant = grantOf(ticket, writers().find(ticket), result);
         if (grant != null) {
-            scope.track(LeaseCommands.release(scope, leases(), grant, delayMs, result));
+            scope.track(LeaseCommands.release(scope, leases(), grant, delayMs, Marks.NONE, result));
+        }
+    }
+
+    @Override
+    public void releaseSettled(final String ticket, final Result<Void> result) {
+        final Grant grant = grantOf(ticket, writers().find(ticket), result);
+        if (grant != null) {
+            scope.track(
+                    LeaseCommands.release(scope, leases(), grant, 0, writers().settledMark(grant), result));
         }
     }
 

@@ -56,6 +56,10 @@ public record TestConnection(Backends backends, Caller caller) {
         return call(result -> caller.release(ticket, 0, result));
     }
 
+    Reply<Void> releaseSettled(final String ticket) {
+        return call(result -> caller.releaseSettled(ticket, result));
+    }
+
     Reply<Long> append(final String ticket, final long offset, final String... payloads) {
         final List<byte[]> bytes = Arrays.stream(payloads)
                 .map(payload -> payload.getBytes(StandardCharsets.UTF_8))

@@ -3,22 +3,29 @@ package io.fencegate.proxy.engine.lease;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.gateway.SealRetry;
 import io.fencegate.client.session.engine.LeaseMachine;
+import io.fencegate.client.session.writer.Marks;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.proxy.backend.Renewed;
 import io.fencegate.proxy.engine.call.Call;
 import io.fencegate.proxy.engine.call.Callbacks;
 import io.fencegate.proxy.engine.call.Task;
+import io.fencegate.proxy.engine.read.NextOffsetCall;
 import io.fencegate.proxy.engine.write.OpenCall;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Raises the fence of a lease that was just granted, and renews it for another seal as {@link SealRetry} allows. */
+/**
+ * Raises the fence of a lease that was just granted, and renews it for another seal as {@link SealRetry} allows. After a
+ * settled release it only reads the next offset, and leaves the open to the first append.
+ */
 final class FirstOpen extends Task {
     private final Leases leases;
     private final SealRetry retry;
     private final Consumer<Long> success;
     private final Consumer<FencegateException> failure;
+    private final boolean hasMarks;
+    private final long mark;
     private Grant grant;
     private long confirmedUntilNs;
     private Call<?> call;
@@ -38,13 +45,41 @@ final class FirstOpen extends Task {
         this.failure = failure;
         retry = new SealRetry(context.callTimeoutNs);
         grant = lease.grant();
+        hasMarks = lease.hasMarks(grant);
+        mark = lease.markOf(grant);
         confirmedUntilNs = lease.firstSentNs() + TimeUnit.MILLISECONDS.toNanos(lease.remainingMs());
     }
 
     void start() {
+        final long deadlineNs = context.nowNs() + context.callTimeoutNs;
+        // The fence of a resource without a record is raised at once, because the gateway may reclaim the old one.
+        if (!Marks.hasRecord(mark)
+                || !leases.session.client.gatewayLink(grant.resource()).isValid(mark)) {
+            open(deadlineNs);
+            return;
+        }
+        final NextOffsetCall read = new NextOffsetCall(
+                leases.session.background,
+                grant.resource(),
+                new Callbacks<>(nextOffset -> onNextOffset(nextOffset, deadlineNs), unread -> open(deadlineNs)));
+        call = read;
+        read.start();
+    }
+
+    private void onNextOffset(final long nextOffset, final long deadlineNs) {
+        if (nextOffset == 0) {
+            open(deadlineNs);
+        } else {
+            leases.writers.onMarked(grant, mark, nextOffset);
+            success.accept(nextOffset);
+        }
+    }
+
+    private void open(final long deadlineNs) {
         final OpenCall open = new OpenCall(leases.session, grant, success, this::onRefused);
+        open.deadlineNs = deadlineNs;
         call = open;
-        leases.writers.submit(open);
+        leases.writers.submitFirst(open, hasMarks);
     }
 
     /** Returns the grant with its latest seal. */
@@ -90,6 +125,6 @@ final class FirstOpen extends Task {
     private void onRenewed(final Renewed renewed, final long sentNs) {
         grant = Ticket.parse(renewed.ticket());
         confirmedUntilNs = sentNs + TimeUnit.MILLISECONDS.toNanos(renewed.remainingMs());
-        start();
+        open(context.nowNs() + context.callTimeoutNs);
     }
 }

@@ -47,7 +47,12 @@ public final class LeaseCommands {
 
     /** A connection that releases a lease again has not lost the first reply, so it gets {@code LEASE_LOST}. */
     public static Call<Void> release(
-            final Scope scope, final Leases leases, final Grant grant, final long delayMs, final Result<Void> result) {
+            final Scope scope,
+            final Leases leases,
+            final Grant grant,
+            final long delayMs,
+            final long mark,
+            final Result<Void> result) {
         final LongFunction<LeaseCommand> command = delayMs > 0 || grant.token() == scope.tokenReleased
                 ? id -> LeaseCommand.release(id, grant, delayMs)
                 : ProxyRelease.commandsOf(grant);
@@ -56,7 +61,8 @@ public final class LeaseCommands {
             scope.tokenReleased = grant.token();
             return null;
         };
-        return new CommandCall<>(scope, CommandKind.RELEASE, grant.resource(), command, decoder, result).start();
+        final LongFunction<LeaseCommand> marked = id -> command.apply(id).settled(mark);
+        return new CommandCall<>(scope, CommandKind.RELEASE, grant.resource(), marked, decoder, result).start();
     }
 
     /** Cancels an acquire that has a request ID, and releases the lease if it was granted. */

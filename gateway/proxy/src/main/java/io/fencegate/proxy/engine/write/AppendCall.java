@@ -39,7 +39,7 @@ public final class AppendCall extends WriterCall<Long> {
     /** Why an earlier attempt may have been stored, or null. */
     private String doubt;
 
-    /** The writer's {@link #baseOffsetOf base offset} at the latest attempt. */
+    /** The writer's {@link LeaseWriter#baseOffset base offset} at the latest attempt. */
     private long baseOffset;
 
     /** Null until it is offered, and for a plain write. */
@@ -69,19 +69,14 @@ public final class AppendCall extends WriterCall<Long> {
         return length;
     }
 
-    /** Each record of a token takes a sequence and an offset, so none is below this. Only a deletion changes it. */
-    private static long baseOffsetOf(final WriterSession writer) {
-        return writer.offsetNext() - writer.sequenceAcknowledged();
-    }
-
     @Override
     long offer(final WriterSession writer, final GatewayLink gateway, final UnsafeBuffer view) {
-        if (doubt != null && baseOffset != baseOffsetOf(writer)) {
+        if (doubt != null && baseOffset != owner.baseOffset()) {
             final String reason = doubt + ", and its ticket has deleted the resource";
             fail(Failures.inDoubt("append", grant, reason, "Repeat it only if you sent it after the deletion."));
             return 0;
         }
-        baseOffset = baseOffsetOf(writer);
+        baseOffset = owner.baseOffset();
         // After a deletion with sequence d, the base is -d. The sequences below it may have been appends.
         if (mayBeResent && offset != Caller.ANY_OFFSET && baseOffset < -1) {
             final DeletionGuard guard = owner.deletionGuard();
@@ -128,7 +123,7 @@ public final class AppendCall extends WriterCall<Long> {
     void onRefused(final WriterSession writer) {
         final FencegateException refusal = WriterErrors.refusalOfOldest(writer);
         if (refusal instanceof OffsetMismatchException mismatch
-                && (offset < baseOffsetOf(writer) || offset > mismatch.nextOffset() - payloads.size())) {
+                && (offset < owner.baseOffset() || offset > mismatch.nextOffset() - payloads.size())) {
             fail(refusal);
         } else {
             onFailed(refusal);

@@ -2,6 +2,7 @@ package io.fencegate.proxy.engine.write;
 
 import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.gateway.WriterErrors;
+import io.fencegate.client.session.writer.Marks;
 import io.fencegate.client.session.writer.StopReason;
 import io.fencegate.client.session.writer.WriterLife;
 import io.fencegate.client.session.writer.WriterSession;
@@ -38,6 +39,9 @@ public final class LeaseWriter extends Task {
 
     final LeaseWriters.Key key;
 
+    /** Whether this proxy has acquired the lease, from a sequencer that accepts a settled release. */
+    boolean maySettle;
+
     private final WriteQueue queue = new WriteQueue();
     private final Session session;
     private final LeaseWriters writers;
@@ -51,6 +55,14 @@ public final class LeaseWriter extends Task {
 
     private Grant confirmed;
     private String ticket;
+
+    /** Names the gateway's run in which the earlier holders are known to be fenced, or is {@link Marks#NONE}. */
+    private long mark;
+
+    /** The next offset at the grant if the open was skipped. */
+    private long offsetAtGrant;
+
+    private boolean hasHadWriter;
     private long usedNs;
     private long leaseEndNs;
     private long reopenNs;
@@ -116,6 +128,24 @@ public final class LeaseWriter extends Task {
         wake();
     }
 
+    void onMarked(final Grant grant, final long grantMark, final long nextOffset) {
+        maySettle = true;
+        if (!hasHadWriter) {
+            mark = grantMark;
+            offsetAtGrant = nextOffset;
+        }
+        onRenewed(grant, grant.ttlMs());
+    }
+
+    long settledMark() {
+        return maySettle && isIdle() ? mark : Marks.NONE;
+    }
+
+    /** Each record of a token takes a sequence and an offset, so none is below this. Only a deletion changes it. */
+    long baseOffset() {
+        return writer.life().opened() == null ? offsetAtGrant : writer.offsetNext() - writer.sequenceAcknowledged();
+    }
+
     void onFoundEmpty() {
         isEmptyResource = true;
         wake();
@@ -169,6 +199,7 @@ public final class LeaseWriter extends Task {
             return;
         }
         isEmptyResource = writer.offsetNext() == 0;
+        mark = Marks.of(writer.life().identity(), !isEmptyResource);
         if (confirmed == null || !WriteQueue.isEquivalent(confirmed, writer.grant())) {
             confirm(writer.grant());
         }
@@ -227,6 +258,11 @@ public final class LeaseWriter extends Task {
         if (writer == null && wanted != null && nowNs >= reopenNs) {
             writer = gateway.open(wanted, writers.windows, NO_TIMEOUT_NS);
             writer.observe(this::wake);
+            if (mark != Marks.NONE && !hasHadWriter) {
+                writer.allowWriteWithOpen(mark);
+                queue.fillWindow(writer, gateway, writers.view);
+            }
+            hasHadWriter = true;
         }
     }
 

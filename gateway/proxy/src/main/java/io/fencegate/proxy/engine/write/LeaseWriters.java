@@ -1,5 +1,6 @@
 package io.fencegate.proxy.engine.write;
 
+import io.fencegate.client.session.writer.Marks;
 import io.fencegate.client.session.writer.WindowPool;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.proxy.backend.Result;
@@ -53,6 +54,23 @@ public final class LeaseWriters {
 
     public void submit(final WriterCall<?> call) {
         writerOf(call.grant).submit(call);
+    }
+
+    /** Queues the open of a new grant. {@code maySettle} is whether its sequencer accepts a settled release. */
+    public void submitFirst(final OpenCall call, final boolean maySettle) {
+        writerOf(call.grant).maySettle = maySettle;
+        submit(call);
+    }
+
+    /** Keeps a new grant whose mark is valid at the gateway, so that its first append carries the open. */
+    public void onMarked(final Grant grant, final long mark, final long nextOffset) {
+        writerOf(grant).onMarked(grant, mark, nextOffset);
+    }
+
+    /** Returns the mark for the release of a lease whose holder has finished, or {@link Marks#NONE}. */
+    public long settledMark(final Grant grant) {
+        final LeaseWriter writer = byLease.get(new Key(grant));
+        return writer == null ? Marks.NONE : writer.settledMark();
     }
 
     /** A holder that has moved here from another proxy needs its fence kept too, unless a record keeps it. */

@@ -3,6 +3,7 @@ package io.fencegate.proxy.engine.write;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.gateway.GatewayLink;
+import io.fencegate.client.session.writer.Marks;
 import io.fencegate.client.session.writer.WriteOutcome;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
@@ -63,7 +64,7 @@ final class WriteQueue {
         while (offered.size() < offeredMax
                 && (offered.isEmpty() || !offered.getLast().isDeletion())
                 && !writer.window().hasAnswer()
-                && writer.life().state() == WriterState.OPEN) {
+                && (writer.life().state() == WriterState.OPEN || goesWithOpen(writer))) {
             final WriterCall<?> call = next();
             if (call == null || !isEquivalent(call.grant, writer.grant())) {
                 return;
@@ -80,6 +81,14 @@ final class WriteQueue {
                 waiting.remove().onFailed(tooLarge);
             }
         }
+    }
+
+    /** Only one append is offered before the open, because what the others must check depends on its response. */
+    private boolean goesWithOpen(final WriterSession writer) {
+        return writer.life().state() == WriterState.OPENING
+                && writer.grantMark() != Marks.NONE
+                && offered.isEmpty()
+                && next() instanceof AppendCall;
     }
 
     /** Takes the outcomes from the window, and returns whether any call was accepted. */
