@@ -186,7 +186,7 @@ public final class ConnectionPeer implements Peer {
         }
     }
 
-    /** Unlike a bare lease, each acquire also raises the fence. */
+    /** Unlike a bare lease, each acquire also shuts out the earlier holders. */
     private static final class Locking implements PeerLock {
 
         private final FencedMutex mutex;
@@ -232,6 +232,11 @@ public final class ConnectionPeer implements Peer {
         @Override
         public void release() {
             held.close();
+        }
+
+        @Override
+        public void startRelease() {
+            held.closeInBackground();
         }
 
         @Override
