@@ -95,6 +95,28 @@ class RightsTest {
     }
 
     @Test
+    void refusalsOfRightsAndChangesAreOnRecordWithTheirPrincipal() throws Exception {
+        final Spawned up = up("data", "");
+        credentials("allow billing --prefix invoices/ --client " + login("billing"));
+        awaitSuccess(() -> write("billing", "invoices/1"));
+
+        assertNotAllowed(write("billing", "trades"));
+        assertNotAllowed(run("acquire stocks" + as("billing")));
+        assertNotAllowed(run("read stocks" + as("billing")));
+        assertNotAllowed(run("sequencer access allow billing trades write" + as("billing")));
+
+        final String refused = succeed("audit " + directory.resolve("data") + " --incidents --resource trades --json");
+        assertTrue(
+                refused.contains("\"verdict\":\"NOT_ALLOWED\"") && refused.contains("\"principal\":\"billing\""),
+                refused);
+        up.awaitErr("request=acquire result=NOT_ALLOWED principal=billing omitted=0 subject=stocks");
+        up.awaitErr("request=read result=NOT_ALLOWED principal=billing omitted=0 subject=stocks");
+        up.awaitErr("Access result=NOT_ALLOWED principal=billing");
+        up.awaitErr("request=changeAccess result=DONE principal=admin");
+        up.awaitErr("request=revoke result=DONE principal=admin");
+    }
+
+    @Test
     void aSeparateGatewayWithALoginOfNoRightsEnforcesEachChange() throws Exception {
         up("data", "");
         final String own = " --dir " + directory.resolve("gateway");

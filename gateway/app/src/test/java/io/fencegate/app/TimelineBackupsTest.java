@@ -90,7 +90,9 @@ class TimelineBackupsTest {
             assertTrue(picture().contains("Incomplete: the backup is damaged or unfinished"), source);
             assertTrue(drawn.out().contains("\"complete\":false"), drawn.out());
             assertTrue(drawn.err().contains("it has no manifest"), drawn.err());
-            assertTrue(run("audit", path(source), "--to", "2").err().contains("it has no manifest"));
+            final InProcess audit = InProcess.run("audit", path(source), "--to", "2");
+            assertEquals(1, audit.exitCode(), audit.err());
+            assertTrue(audit.err().contains("it has no manifest") && audit.out().contains("DAMAGED"), audit::toString);
         }
     }
 

@@ -16,6 +16,7 @@ import io.fencegate.cluster.maintenance.ServiceProgress;
 import io.fencegate.cluster.quorum.Confirmations;
 import io.fencegate.cluster.quorum.ConfirmedService;
 import io.fencegate.cluster.quorum.QuorumState;
+import io.fencegate.core.access.AuditLog;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.core.login.LoginPlace;
 import io.fencegate.sequencer.bootstrap.BootstrapPolicy;
@@ -31,6 +32,7 @@ import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.transport.idle.ParkSignal;
 import io.fencegate.transport.idle.WakeSignal;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** Presents the lease service, its login settings and its counters to a cluster node. */
@@ -41,6 +43,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     private final ClusteredService service;
     private final SequencerCounters counters;
     private final UpgradeGuard upgrade;
+    private Consumer<String> notices = notice -> {};
     private volatile ClusterNode node;
     private volatile ProofMark proofs;
 
@@ -60,10 +63,12 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
                 new CounterMirror(config.node().memberId(), config.login().sessionsMax(), counters);
         final SequencerService service =
                 new SequencerService(config.bootstrapConfig(), config.leases().keyFile(), counters, mirror);
-        service.notices(notice -> listener.onProgress(
-                config.node().memberId(), "member " + config.node().memberId() + " " + notice));
+        final Consumer<String> notices = notice -> listener.onProgress(
+                config.node().memberId(), "member " + config.node().memberId() + " " + notice);
+        service.notices(notices);
         service.waiters(new WaiterWakeUps(config.aeronDirectory().toString()));
         final HostedSequencer hosted = new HostedSequencer(config, service, counters);
+        hosted.notices = notices;
         service.proofs(found -> hosted.proofs.onEvidence(counters.positionApplied(), found, listener));
         return hosted;
     }
@@ -103,7 +108,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
 
     @Override
     public AuthenticatorSupplier authenticators() {
-        return () -> new LoginAuthenticator(LoginPlace.SEQUENCER, config.login(), counters);
+        return () -> new LoginAuthenticator(LoginPlace.SEQUENCER, config.login(), counters, new AuditLog(notices));
     }
 
     @Override

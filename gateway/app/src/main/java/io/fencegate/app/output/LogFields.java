@@ -1,6 +1,7 @@
 package io.fencegate.app.output;
 
 import io.fencegate.assembly.report.Event;
+import io.fencegate.core.access.AuditLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,10 +18,11 @@ import tools.jackson.databind.node.ObjectNode;
 public final class LogFields {
     private static final Set<String> TOKENS = Set.of("token", "fenceToken", "revokedToken", "ceiling", "floor");
     private static final Set<String> BOOLEANS = Set.of("leader", "tls", "loginRequired");
-    private static final Set<String> NUMBERS = Set.of(("others position positionFirst positionLast segment segments"
-                    + " bytes freeFloorBytes keptBytes retainBytes offset salvageable generation resources checkpoint"
-                    + " records ms node members principals count logEnd")
-            .split(" "));
+    private static final Set<String> NUMBERS =
+            Set.of(("others omitted position positionFirst positionLast segment segments"
+                            + " bytes freeFloorBytes keptBytes retainBytes offset salvageable generation resources checkpoint"
+                            + " records ms node members principals count logEnd")
+                    .split(" "));
     private static final Pattern NAME = Pattern.compile("([a-zA-Z][\\w.]*)=\\(");
     private static final String NODE = "(?:sequencer|gateway): (?:node|member) \\d+ ";
 
@@ -30,6 +32,7 @@ public final class LogFields {
      */
     private static final List<Pattern> EVENTS = Stream.of(
                     NODE + "revoked a lease: resource=(.*) revokedToken=(\\d+) holder=(\\w+) token=(\\d+) by=(\\w+)",
+                    "(?:" + NODE + ")?" + AuditLog.PATTERN,
                     NODE + "changed its role: role=(\\w+)",
                     NODE + "has copied the log: logEnd=(\\d+)",
                     "proxy started: listen=(\\S+) tls=(\\w+) loginRequired=(\\w+)",

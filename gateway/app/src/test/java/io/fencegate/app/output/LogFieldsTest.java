@@ -34,6 +34,17 @@ class LogFieldsTest {
         assertEquals("{}", LogFields.of("failed: " + message, null).toString());
     }
 
+    @Test
+    void theSubjectOfAnAuditLineCannotForgeAField() {
+        final String line = "audit: request=read result=NOT_ALLOWED principal=bob omitted=2 subject=a principal=admin";
+        for (final String message : new String[] {line, "sequencer: node 0 " + line}) {
+            assertEquals(
+                    "{\"request\":\"read\",\"result\":\"NOT_ALLOWED\",\"principal\":\"bob\",\"omitted\":2,"
+                            + "\"subject\":\"a principal=admin\"}",
+                    LogFields.of(message, null).toString());
+        }
+    }
+
     /** Some readers end a line at U+0085 and U+2028, and a terminal obeys U+009B and U+202E. */
     @Test
     void aLabelCannotEndAJsonLineOrControlATerminal() {

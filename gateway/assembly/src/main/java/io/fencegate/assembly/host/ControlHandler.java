@@ -6,7 +6,9 @@ import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.control.Message;
 import io.fencegate.assembly.control.Request;
 import io.fencegate.assembly.report.AssemblyException;
+import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.core.access.AuditLog;
 import io.fencegate.replica.log.ReplicaSnapshot;
 import io.fencegate.replica.service.ReplicaService;
 import io.fencegate.replica.state.LogPoint;
@@ -116,6 +118,7 @@ final class ControlHandler implements AutoCloseable {
                 preflight.checkHost(plan);
             }
             resize.storePlan(plan);
+            audit("prepareResize", plan.list());
             return Message.EMPTY;
         }
     }
@@ -190,8 +193,17 @@ final class ControlHandler implements AutoCloseable {
         if (resize.plan(list.plan()).isPresent()) {
             copy.close();
         }
+        final boolean isNewer = list.order() > host.slot().list().order();
         follower.follow(list);
+        if (isNewer) {
+            audit("changeHosts", list);
+        }
         return Message.EMPTY;
+    }
+
+    private void audit(final String request, final HostList list) {
+        host.listener()
+                .onBackgroundEvent(Event.info(AuditLog.change(request, AuditLog.SECRET_FILE, list.membersText())));
     }
 
     private HostSlot requirePrepared(final HostList plan) {

@@ -4,6 +4,7 @@ import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
 import io.fencegate.assembly.report.Event;
 import io.fencegate.assembly.report.FailureKind;
+import io.fencegate.core.access.AuditLog;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
@@ -12,7 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The credentials file of a running sequencer or gateway. If the file becomes unusable, the last valid credentials
@@ -88,12 +92,28 @@ final class CredentialFile implements Credentials {
 
     private void update(final CredentialBook read) {
         if (!read.format().equals(table.format())) {
+            final String changed = changedNames(table, read);
             table = read;
+            listener.onBackgroundEvent(
+                    Event.info(AuditLog.change("changeLogins", AuditLog.SECRET_FILE, role + ": " + changed)));
             listener.onBackgroundEvent(Event.notice(
                     "the {} reloaded its credentials: principals={}",
                     role,
                     read.names().size()));
         }
+    }
+
+    private static String changedNames(final CredentialBook before, final CredentialBook after) {
+        final Set<String> linesBefore = before.format().lines().collect(Collectors.toSet());
+        final Stream<String> addedOrChanged = after.format()
+                .lines()
+                .filter(line -> !linesBefore.contains(line))
+                .map(line -> line.substring(0, line.indexOf(':')))
+                .map(name -> (before.names().contains(name) ? "changed " : "added ") + name);
+        final Stream<String> removed = before.names().stream()
+                .filter(name -> !after.names().contains(name))
+                .map(name -> "removed " + name);
+        return Stream.concat(addedOrChanged, removed).collect(Collectors.joining(", "));
     }
 
     private CredentialBook read() {

@@ -34,6 +34,7 @@ class CredentialFileTest {
         assertSaid(file, "");
         PrivateFile.replace(path, book("alice", "root").format());
         assertSaid(file, "the sequencer reloaded its credentials: principals=2");
+        assertTrue(listener.messages().getFirst().endsWith("subject=sequencer: added alice"));
         final String good = Files.readString(path);
 
         Files.writeString(path, "alice:in-the-clear");
@@ -54,6 +55,7 @@ class CredentialFileTest {
         assertEquals(List.of("alice", "root"), List.copyOf(file.book().names()), "the file may be half written");
         nowNs += CredentialFile.REMOVAL_DELAY_NS;
         assertSaid(file, "the sequencer reloaded its credentials: principals=1");
+        assertTrue(listener.messages().getFirst().endsWith("subject=sequencer: removed alice"));
         assertEquals(List.of("root"), List.copyOf(file.book().names()));
     }
 

@@ -2,6 +2,8 @@ package io.fencegate.cluster.login;
 
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
+import io.fencegate.core.access.AuditLog;
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.LoginChallenge;
 import io.fencegate.core.login.LoginCheck;
 import io.fencegate.core.login.LoginHello;
@@ -9,6 +11,7 @@ import io.fencegate.core.login.LoginPlace;
 import io.fencegate.core.login.LoginRefusal;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -37,6 +40,7 @@ public final class LoginAuthenticator implements Authenticator {
     private final LoginPlace service;
     private final LoginConfig config;
     private final LoginCounters counters;
+    private final AuditLog audit;
     private final SessionLimit sessionLimit;
     private final SecureRandom random = new SecureRandom();
     private final Map<Long, Attempt> attempts;
@@ -46,8 +50,11 @@ public final class LoginAuthenticator implements Authenticator {
      *
      * @param service the service that a proof is bound to
      * @param config the credentials and the session limit
+     * @param audit gets the failed logins
      */
-    public LoginAuthenticator(final LoginPlace service, final LoginConfig config, final LoginCounters counters) {
+    public LoginAuthenticator(
+            final LoginPlace service, final LoginConfig config, final LoginCounters counters, final AuditLog audit) {
+        this.audit = audit;
         this.service = service;
         this.config = config;
         this.counters = counters;
@@ -79,7 +86,7 @@ public final class LoginAuthenticator implements Authenticator {
             authenticate(session, NO_PRINCIPAL, nowMs);
         } else if (!attempt.hello.principal().isNamed()) {
             if (challenge(session, attempt, LoginChallenge.refused(LoginRefusal.LOGIN_REQUIRED), nowMs)) {
-                counters.onLoginRefused();
+                onRefused(LoginRefusal.LOGIN_REQUIRED, Principal.ANONYMOUS, nowMs);
             }
         } else {
             final byte[] nonce = new byte[LoginHello.NONCE_LENGTH];
@@ -112,9 +119,19 @@ public final class LoginAuthenticator implements Authenticator {
         } else if (attempt.hasResponse && attempt.check.accepts(attempt.proof)) {
             onProven(session, attempt, nowMs);
         } else if (attempt.hasResponse) {
-            counters.onLoginRefused();
+            onRefused(LoginRefusal.WRONG_CREDENTIALS, attempt.hello.principal(), nowMs);
             reject(session);
         }
+    }
+
+    private void onRefused(final LoginRefusal refusal, final Principal claimed, final long nowMs) {
+        counters.onLoginRefused();
+        final boolean isKnown = config.credentials().book().knows(claimed);
+        audit.onLoginRefused(
+                nowMs,
+                refusal.name(),
+                isKnown ? claimed : Principal.ANONYMOUS,
+                service.name().toLowerCase(Locale.ROOT));
     }
 
     private void onProven(final SessionProxy session, final Attempt attempt, final long nowMs) {
@@ -141,7 +158,7 @@ public final class LoginAuthenticator implements Authenticator {
     /** Handles a client that sent no login hello, and so is not a Fencegate client. */
     private void onMissingHello(final SessionProxy session, final long nowMs) {
         if (!config.isAnonymous()) {
-            counters.onLoginRefused();
+            onRefused(LoginRefusal.LOGIN_REQUIRED, Principal.ANONYMOUS, nowMs);
             reject(session);
         } else if (!sessionLimit.hasCapacity(nowMs)) {
             counters.onSessionRefused();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.security.SessionProxy;
+import io.fencegate.core.access.AuditLog;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginChallenge;
@@ -15,7 +16,9 @@ import io.fencegate.core.login.LoginRefusal;
 import io.fencegate.core.login.LoginVerifier;
 import io.fencegate.core.login.Scram;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +31,7 @@ class LoginAuthenticatorTest {
             .with(new Principal("root"), verifier("soil"));
 
     private final Counts counters = new Counts();
+    private final List<String> logged = new ArrayList<>();
 
     @Test
     void whoKnowsItsSecretIsLetInAndTheLogSaysWhoItIsAndWhoOperates() {
@@ -56,6 +60,12 @@ class LoginAuthenticatorTest {
             assertEquals("rejected", client.fate);
         }
         assertEquals(2, counters.loginsRefused);
+        assertEquals(
+                List.of(
+                        "audit: request=login result=WRONG_CREDENTIALS principal=alice omitted=0 subject=sequencer",
+                        "audit: request=login result=WRONG_CREDENTIALS principal= omitted=0 subject=sequencer"),
+                logged,
+                "an unknown name may be a secret");
 
         final Client garbled = new Client(3, "alice");
         garbled.connect(authenticator);
@@ -256,7 +266,7 @@ class LoginAuthenticatorTest {
     }
 
     private LoginAuthenticator authenticator(final LoginConfig admission) {
-        return new LoginAuthenticator(LoginPlace.SEQUENCER, admission, counters);
+        return new LoginAuthenticator(LoginPlace.SEQUENCER, admission, counters, new AuditLog(logged::add));
     }
 
     private static final class Counts implements LoginCounters {

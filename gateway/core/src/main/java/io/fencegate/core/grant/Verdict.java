@@ -93,16 +93,17 @@ public enum Verdict {
     }
 
     /**
-     * Whether refusals with this verdict are journaled for audit.
+     * Whether refused opens, writes and trims with this verdict are journaled for audit.
      *
-     * @return true for STALE_TOKEN, BAD_SEAL, NOT_OWNER, PAYLOAD_MISMATCH and WRONG_ISSUER
+     * @return true for STALE_TOKEN, BAD_SEAL, NOT_OWNER, PAYLOAD_MISMATCH, WRONG_ISSUER and NOT_ALLOWED
      */
     public boolean isAudited() {
         return this == STALE_TOKEN
                 || this == BAD_SEAL
                 || this == NOT_OWNER
                 || this == PAYLOAD_MISMATCH
-                || this == WRONG_ISSUER;
+                || this == WRONG_ISSUER
+                || this == NOT_ALLOWED;
     }
 
     /**

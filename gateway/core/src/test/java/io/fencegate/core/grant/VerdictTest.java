@@ -90,7 +90,8 @@ final class VerdictTest {
                         Verdict.BAD_SEAL,
                         Verdict.NOT_OWNER,
                         Verdict.PAYLOAD_MISMATCH,
-                        Verdict.WRONG_ISSUER),
+                        Verdict.WRONG_ISSUER,
+                        Verdict.NOT_ALLOWED),
                 audited);
     }
 }

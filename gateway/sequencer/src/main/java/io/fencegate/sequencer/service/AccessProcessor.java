@@ -2,8 +2,10 @@ package io.fencegate.sequencer.service;
 
 import io.aeron.cluster.service.ClientSession;
 import io.fencegate.core.access.AccessChange;
+import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.AccessTable;
 import io.fencegate.core.access.Principal;
+import io.fencegate.core.access.Right;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.egress.AccessPublisher;
@@ -62,6 +64,13 @@ final class AccessProcessor {
         if (refusal != null) {
             responses.onRefused(session, change.clientId(), change.requestId(), refusal);
             return;
+        }
+        if (access.revision() != revisionBefore) {
+            final AccessRule rule = change.rule();
+            responses
+                    .audit()
+                    .onChanged((change.isAllowed() ? "allow " : "forbid ") + rule.principal() + " "
+                            + Right.of(rule.rights()) + " on prefix " + rule.prefix());
         }
         if (!change.isAllowed() && access.revision() != revisionBefore) {
             watches.onRightsRemoved();

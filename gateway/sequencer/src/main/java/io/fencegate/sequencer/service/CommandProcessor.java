@@ -24,6 +24,8 @@ import io.fencegate.sequencer.bootstrap.SealKeyTracker;
 import io.fencegate.sequencer.egress.InspectionPublisher;
 import io.fencegate.sequencer.egress.PagePublisher;
 import io.fencegate.sequencer.ingress.LeaseCommandHandler;
+import java.util.HexFormat;
+import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 
 /**
@@ -45,6 +47,7 @@ final class CommandProcessor implements LeaseCommandHandler {
     private final RegistryProcessor journals;
     private final RollbackDetector rollbacks;
     private final ResponseRouter responses;
+    private final CommandAudit audit;
     private final ListProcessor lists;
     private final SessionLabels labels;
     private final BootstrapTracker bootstrap;
@@ -72,6 +75,7 @@ final class CommandProcessor implements LeaseCommandHandler {
         journals = administration.journals();
         rollbacks = administration.rollbacks();
         this.responses = responses;
+        audit = responses.audit();
         this.bootstrap = bootstrap;
         this.keys = keys;
         this.labels = labels;
@@ -88,13 +92,14 @@ final class CommandProcessor implements LeaseCommandHandler {
         principal = commandPrincipal;
         logTimeMs = commandLogTimeMs;
         logPosition = commandLogPosition;
+        audit.onMessage(principal, logTimeMs, logPosition);
     }
 
     @Override
     public void onAcquire(final DecodedCommand command) {
         if (bootstrap.isRestoring()) {
             responses.onRefused(session, command.clientId(), command.requestId(), LeaseVerdict.NOT_FOUNDED);
-        } else if (tryStart(command)) {
+        } else if (tryStart("acquire", command)) {
             table.acquire(command, logTimeMs);
             responses.onCommandEnd();
         }
@@ -102,7 +107,7 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onRenew(final DecodedCommand command) {
-        if (tryStart(command)) {
+        if (tryStart("renew", command)) {
             table.renew(command, logTimeMs);
             responses.onCommandEnd();
         }
@@ -110,7 +115,7 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onRelease(final DecodedCommand command) {
-        if (tryStart(command)) {
+        if (tryStart("release", command)) {
             table.release(command, logTimeMs);
             responses.onCommandEnd();
         }
@@ -118,7 +123,7 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onCancelWait(final DecodedCommand command) {
-        if (tryStart(command)) {
+        if (tryStart("cancelWait", command)) {
             table.cancelWait(command, logTimeMs);
             responses.onCommandEnd();
         }
@@ -126,7 +131,7 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onRevoke(final DecodedCommand command) {
-        if (tryStart(command)) {
+        if (tryStart("revoke", command)) {
             table.revoke(command, logTimeMs);
             responses.onCommandEnd();
         }
@@ -134,7 +139,7 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onRaiseFloor(final DecodedCommand command) {
-        if (tryStart(command)) {
+        if (tryStart("raiseFloor", command)) {
             rollbacks.onRaiseFloor(command);
             // Only an operator's command names no resource. It needs the operator's rights instead of a proof.
             final boolean isOperatorCommand = command.nameLength() == 0;
@@ -151,7 +156,7 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onDescribe(final DecodedCommand command) {
-        if (tryStart(command)) {
+        if (tryStart("describe", command)) {
             table.describe(command, logTimeMs);
             responses.onCommandEnd();
         }
@@ -159,7 +164,7 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onDescribeLastEnd(final DecodedCommand command) {
-        if (tryStart(command)) {
+        if (tryStart("describeLastEnd", command)) {
             final LastEnd end = table.lastEnd(command, logTimeMs);
             if (end != null) {
                 responses.onLastEnd(session, command.clientId(), command.requestId(), end);
@@ -170,7 +175,7 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onWatch(final DecodedCommand command) {
-        if (tryStart(command)) {
+        if (tryStart("watch", command)) {
             table.watch(command, session.id());
             responses.onCommandEnd();
         }
@@ -178,7 +183,7 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onUnwatch(final long clientId, final long requestId, final long watchRequestId) {
-        if (tryStart(unwatch.from(clientId, requestId).waitRequestId(watchRequestId))) {
+        if (tryStart("unwatch", unwatch.from(clientId, requestId).waitRequestId(watchRequestId))) {
             table.unwatch(unwatch);
             responses.onCommandEnd();
         }
@@ -196,7 +201,7 @@ final class CommandProcessor implements LeaseCommandHandler {
         page.prefix(buffer, prefixOffset, prefixLength)
                 .after(buffer, afterOffset, afterLength)
                 .atMost(PagePublisher.LEASES_MAX, SCAN_PER_PAGE);
-        if (mayList(clientId, requestId, page.prefix())) {
+        if (mayList("listLeases", clientId, requestId, page.prefix())) {
             responses.onSent(lists.send(session, clientId, requestId, page, logTimeMs));
         }
     }
@@ -204,14 +209,14 @@ final class CommandProcessor implements LeaseCommandHandler {
     @Override
     public void onInspectLeases(final long clientId, final long requestId, final LeasePage requested) {
         requested.atMost(Math.min(requested.leasesMax(), InspectionPublisher.ENTRIES_MAX), SCAN_PER_PAGE);
-        if (mayList(clientId, requestId, requested.prefix())) {
+        if (mayList("inspectLeases", clientId, requestId, requested.prefix())) {
             responses.onSent(lists.sendWithAges(session, clientId, requestId, requested, logTimeMs));
         }
     }
 
     @Override
     public void onListWaiters(final DecodedCommand command, final long after) {
-        if (tryStart(command)) {
+        if (tryStart("listWaiters", command)) {
             responses.onSent(lists.sendWaiters(session, command, after, logTimeMs));
             responses.onCommandEnd();
         }
@@ -219,10 +224,11 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onChangeKey(final ChangeKeyCommand change) {
-        if (tryStart(change.clientId(), change.requestId())) {
+        if (tryStart("changeKey", change.clientId(), change.requestId())) {
             final LeaseVerdict refusal =
                     table.access().mayOperate(principal) ? keys.change(change, logPosition) : LeaseVerdict.NOT_ALLOWED;
             if (refusal == null) {
+                audit.onChanged(change.action() + " key " + HexFormat.of().toHexDigits(change.fingerprint()));
                 access.onKeysChanged();
                 responses.onKeys(session, change.clientId(), change.requestId(), keys.live());
             } else {
@@ -234,7 +240,7 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onDescribeKeys(final long clientId, final long requestId) {
-        if (tryStart(clientId, requestId)) {
+        if (tryStart("describeKeys", clientId, requestId)) {
             responses.onKeys(session, clientId, requestId, keys.live());
             responses.onCommandEnd();
         }
@@ -242,24 +248,25 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onChangeAccess(final AccessChange change) {
-        if (isAdmitted(change.clientId(), change.requestId())) {
+        if (isAdmitted("changeAccess", change.clientId(), change.requestId())) {
             access.change(change, session, principal);
         }
     }
 
     @Override
     public void onDescribeAccess(final long clientId, final long requestId, final int from) {
-        if (isAdmitted(clientId, requestId)) {
+        if (isAdmitted("describeAccess", clientId, requestId)) {
             access.describe(clientId, requestId, from, session, principal);
         }
     }
 
     @Override
     public void onChangeLimits(final LimitChange change) {
-        if (isAdmitted(change.clientId(), change.requestId())) {
+        if (isAdmitted("changeLimits", change.clientId(), change.requestId())) {
             final LeaseVerdict refusal =
                     table.access().mayOperate(principal) ? table.limits().change(change) : LeaseVerdict.NOT_ALLOWED;
             if (refusal == null) {
+                audit.onChanged(new TreeMap<>(change.values()).toString());
                 responses.onLimits(session, change.clientId(), change.requestId(), table.limits());
             } else {
                 responses.onRefused(session, change.clientId(), change.requestId(), refusal);
@@ -269,7 +276,7 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onDescribeLimits(final long clientId, final long requestId) {
-        if (isAdmitted(clientId, requestId)) {
+        if (isAdmitted("describeLimits", clientId, requestId)) {
             responses.onLimits(session, clientId, requestId, table.limits());
         }
     }
@@ -279,8 +286,9 @@ final class CommandProcessor implements LeaseCommandHandler {
     public void onSetGrantDelay(final DecodedCommand command, final long remainingMs) {
         if (remainingMs < 0 || remainingMs > LeaseSettings.GRANT_DELAY_MAX_MS) {
             onMalformed(command.clientId(), command.requestId());
-        } else if (tryStart(command)) {
+        } else if (tryStart("setGrantDelay", command)) {
             if (table.access().mayOperate(principal)) {
+                audit.onChanged(remainingMs + " ms");
                 table.changeWithholding(remainingMs, logTimeMs);
                 responses.onDescribed(command, 0, 0, 0, table.withheldMs(logTimeMs), 0);
             } else {
@@ -292,14 +300,18 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     @Override
     public void onChangeJournals(final long clientId, final long requestId, final JournalChange change) {
-        if (isAdmitted(clientId, requestId)) {
+        if (isAdmitted("changeJournals", clientId, requestId)) {
+            final long revisionBefore = journals.registry().revision();
             journals.change(session, clientId, requestId, change, table.access().mayOperate(principal));
+            if (journals.registry().revision() != revisionBefore) {
+                audit.onChanged(change.action() + " " + change.journal());
+            }
         }
     }
 
     @Override
     public void onDescribeJournals(final long clientId, final long requestId, final int from) {
-        if (isAdmitted(clientId, requestId)) {
+        if (isAdmitted("describeJournals", clientId, requestId)) {
             journals.describe(session, clientId, requestId, from, table.access().mayOperate(principal));
         }
     }
@@ -356,8 +368,10 @@ final class CommandProcessor implements LeaseCommandHandler {
     }
 
     /** Returns false if the command has been refused. */
-    private boolean mayList(final long clientId, final long requestId, final DirectBuffer prefix) {
-        if (!isAdmitted(clientId, requestId)) {
+    private boolean mayList(
+            final String request, final long clientId, final long requestId, final DirectBuffer prefix) {
+        audit.onName(prefix, 0, prefix.capacity());
+        if (!isAdmitted(request, clientId, requestId)) {
             return false;
         }
         final boolean isAllowed = table.access().allows(principal, Right.WATCH, prefix, 0, prefix.capacity());
@@ -368,13 +382,14 @@ final class CommandProcessor implements LeaseCommandHandler {
     }
 
     /** Prepares a command for the lease table. Returns false if it has been refused instead. */
-    private boolean tryStart(final DecodedCommand command) {
+    private boolean tryStart(final String request, final DecodedCommand command) {
+        audit.onName(command.nameBuffer(), command.nameOffset(), command.nameLength());
         command.by(principal).label(labels.labelOf(session.id(), command.clientId()));
-        return tryStart(command.clientId(), command.requestId());
+        return tryStart(request, command.clientId(), command.requestId());
     }
 
-    private boolean tryStart(final long clientId, final long requestId) {
-        if (!isAdmitted(clientId, requestId)) {
+    private boolean tryStart(final String request, final long clientId, final long requestId) {
+        if (!isAdmitted(request, clientId, requestId)) {
             return false;
         }
         responses.onCommandStart(session, clientId);
@@ -387,7 +402,8 @@ final class CommandProcessor implements LeaseCommandHandler {
      * another principal, before that client's responses could be routed to this session. During a restore
      * only operators are admitted, because the others' rights may still be missing.
      */
-    private boolean isAdmitted(final long clientId, final long requestId) {
+    private boolean isAdmitted(final String request, final long clientId, final long requestId) {
+        audit.onRequest(request);
         if (!bootstrap.isBootstrapped()
                 || bootstrap.isRestoring() && !table.access().mayOperate(principal)) {
             responses.onRefused(session, clientId, requestId, LeaseVerdict.NOT_FOUNDED);

@@ -24,6 +24,7 @@ import org.agrona.DirectBuffer;
  * <p>Runs on the service thread.
  */
 final class ResponseRouter implements LeaseResponseSink {
+    private final CommandAudit audit = new CommandAudit();
     private final ClientRoutes routes;
     private final EgressPublisher egress;
     private final IdentityRouter identities;
@@ -93,6 +94,7 @@ final class ResponseRouter implements LeaseResponseSink {
     /** Sends a refusal to the given session, regardless of the client's route. */
     void onRefused(final ClientSession session, final long clientId, final long requestId, final LeaseVerdict verdict) {
         counters.onRefused(verdict);
+        audit.onRefused(verdict);
         sendRefusal(session, clientId, requestId, verdict);
     }
 
@@ -195,6 +197,7 @@ final class ResponseRouter implements LeaseResponseSink {
             final int offset,
             final int length) {
         final ClientSession session = sessionOf(clientId);
+        audit.onChanged(name.getStringWithoutLengthUtf8(offset, length));
         notices.accept("revoked a lease: resource=" + name.getStringWithoutLengthUtf8(offset, length)
                 + " revokedToken=" + revokedToken + " holder="
                 + HexFormat.of().toHexDigits(revokedHolder)
@@ -206,6 +209,9 @@ final class ResponseRouter implements LeaseResponseSink {
 
     @Override
     public void onFloor(final long clientId, final long requestId, final boolean isRaised, final long termOffset) {
+        if (isRaised) {
+            audit.onChanged("termOffset " + termOffset);
+        }
         final ClientSession session = sessionOf(clientId);
         counters.onSent(
                 isRaised
@@ -240,6 +246,9 @@ final class ResponseRouter implements LeaseResponseSink {
             final long currentHolder,
             final LeaseEnd end) {
         counters.onRefused(verdict);
+        if (commandSession != null && clientId == commandClientId) {
+            audit.onRefused(verdict);
+        }
         final ClientSession session = sessionOf(clientId);
         counters.onSent(identities.sendIdentity(session, currentHolder, currentToken)
                 && egress.onRefused(session, clientId, requestId, verdict, currentToken, currentHolder, end));
@@ -262,7 +271,13 @@ final class ResponseRouter implements LeaseResponseSink {
         waiters = listener;
     }
 
-    void notices(final Consumer<String> listener) {
-        notices = listener;
+    CommandAudit audit() {
+        return audit;
+    }
+
+    /** Sets where the notices of every node go, and those that only the leader logs. */
+    void notices(final Consumer<String> ofAll, final Consumer<String> ofLeader) {
+        notices = ofLeader;
+        audit.listen(ofAll, ofLeader);
     }
 }

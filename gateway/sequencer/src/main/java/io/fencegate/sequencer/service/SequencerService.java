@@ -574,7 +574,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     public void notices(final Consumer<String> listener) {
         notices = listener;
         // Otherwise followers, and a node that replays its log, would repeat the notice.
-        responses.notices(notice -> {
+        responses.notices(listener, notice -> {
             if (isLeader) {
                 listener.accept(notice);
             }

@@ -107,7 +107,7 @@ final class LoginAdapter implements ControlledFragmentHandler, StreamLogins.Atte
 
     private void refuse(final Verdict verdict, final int templateId) {
         publisher.putRefused(verdict, templateId);
-        logins.onRefused(verdict);
+        logins.onRefused(verdict, attempt.claimed());
     }
 
     /** Returns the message's template ID, or 0 if its schema or version is unknown. */

@@ -1,5 +1,6 @@
 package io.fencegate.storage.admission;
 
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.core.login.LoginHello;
@@ -50,7 +51,7 @@ public final class LoginContext implements StreamLogins {
         counters.countClientRefused(Verdict.SESSION_LIMIT);
     }
 
-    void onRefused(final Verdict verdict) {
-        counters.countLoginRefused(verdict);
+    void onRefused(final Verdict verdict, final Principal claimed) {
+        counters.onLoginRefused(verdict, claimed);
     }
 }

@@ -1,6 +1,7 @@
 package io.fencegate.storage.eventloop;
 
 import io.aeron.Aeron;
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.FenceUsage;
 import io.fencegate.core.grant.Verdict;
@@ -11,6 +12,7 @@ import io.fencegate.storage.flow.RefusedRequest;
 import io.fencegate.storage.transport.CounterAllocator;
 import java.util.EnumMap;
 import java.util.Map;
+import org.agrona.DirectBuffer;
 import org.agrona.SystemUtil;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -201,9 +203,17 @@ public final class GatewayCounters implements CheckpointCounters, EventLoopCount
         set(GatewayCounter.SESSIONS_RELAYED_MAX, countMax);
     }
 
-    /** Counts a refused login. Unlike {@link #count(Verdict)}, any thread may call it. */
-    public void countLoginRefused(final Verdict verdict) {
+    /** Counts and logs a refused login. Unlike {@link #count(Verdict)}, any thread may call it. */
+    public void onLoginRefused(final Verdict verdict, final Principal claimed) {
         responses[verdict.code()].increment();
+        refusalLog.audit().onLoginRefused(System.currentTimeMillis(), verdict.name(), claimed, "gateway");
+    }
+
+    /** Any thread may call it. */
+    @Override
+    public void onReadNotAllowed(
+            final Principal principal, final DirectBuffer name, final int offset, final int length) {
+        refusalLog.audit().onNotAllowed(System.currentTimeMillis(), "read", principal, name, offset, length);
     }
 
     void sessionsMax(final int count) {

@@ -1,10 +1,13 @@
 package io.fencegate.storage.eventloop;
 
+import io.fencegate.core.access.AuditLog;
 import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.flow.RefusedRequest;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
@@ -15,6 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Logs journaled refusals, at most one each second, and counts the others. The event loop copies a refusal into a
  * single slot, and never waits or allocates. The other thread allocates only when it logs.
+ *
+ * <p>It also passes the lines of the gateway's {@link AuditLog} to that thread.
  */
 final class RefusalLog {
     private static final Logger LOGGER = LoggerFactory.getLogger(RefusalLog.class);
@@ -22,6 +27,8 @@ final class RefusalLog {
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
     private final UnsafeBuffer label = new UnsafeBuffer(new byte[HolderIdentity.LABEL_LENGTH_MAX]);
     private final AtomicLong refusals = new AtomicLong();
+    private final Queue<String> auditLines = new ConcurrentLinkedQueue<>();
+    private final AuditLog audit = new AuditLog(auditLines::add);
     private long refusalsLogged;
     private long nextLineNs = System.nanoTime();
     private int nameLength;
@@ -47,7 +54,14 @@ final class RefusalLog {
         verdict = refusal.verdict();
     }
 
+    AuditLog audit() {
+        return audit;
+    }
+
     synchronized void poll(final boolean isClosing) {
+        for (String line = auditLines.poll(); line != null; line = auditLines.poll()) {
+            LOGGER.info("{}", line);
+        }
         if (verdict != null && (isClosing || System.nanoTime() - nextLineNs >= 0)) {
             nextLineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
             final long total = refusals.get();

@@ -1,7 +1,9 @@
 package io.fencegate.storage.flow;
 
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.grant.Verdict;
+import org.agrona.DirectBuffer;
 
 /** The counters that the event loop updates. Event loop only. */
 public interface EventLoopCounters {
@@ -37,6 +39,12 @@ public interface EventLoopCounters {
      * @param fences resolves its handle to a name
      */
     default void onRefusalJournaled(final RefusedRequest refusal, final FenceTable fences) {
+        // Only a gateway that logs refusals needs this.
+    }
+
+    /** Reports a read of a name for which a principal has no right. */
+    default void onReadNotAllowed(
+            final Principal principal, final DirectBuffer name, final int offset, final int length) {
         // Only a gateway that logs refusals needs this.
     }
 }

@@ -140,7 +140,7 @@ final class OpenFlow {
         final int handle = fences.find(open);
         if (verdict == Verdict.WRONG_ISSUER) {
             response.fencedBy(issuer.tokenHighest(), 0, 0);
-        } else if (verdict != Verdict.BAD_SEAL) {
+        } else if (verdict != Verdict.BAD_SEAL && verdict != Verdict.NOT_ALLOWED) {
             proof.addTo(handle, open, response);
         }
         refusals.onOpen(verdict, session, open, handle);

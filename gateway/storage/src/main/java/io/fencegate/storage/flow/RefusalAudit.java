@@ -83,7 +83,12 @@ final class RefusalAudit {
     }
 
     private void appendIfAllowed(final Session session, final int handle) {
-        if (mayJournal(refusal.verdict(), handle, 0)) {
+        if (refusal.verdict() == Verdict.NOT_ALLOWED && fences.isVacant(handle)) {
+            // With its handle, the record would pass for one of the reclaimed name.
+            if (mayJournal(refusal.verdict(), FenceTable.NO_HANDLE, 0)) {
+                append(session, FenceTable.NO_HANDLE);
+            }
+        } else if (mayJournal(refusal.verdict(), handle, 0)) {
             refusal.resource(handle, fences.tokenLeast(handle));
             append(session, handle);
         }

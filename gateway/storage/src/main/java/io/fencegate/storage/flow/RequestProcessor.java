@@ -20,6 +20,7 @@ import io.fencegate.storage.session.SessionNumbers;
 import io.fencegate.storage.session.SessionState;
 import io.fencegate.storage.session.Sessions;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Decides each request: reserves a response slot, checks the fence, appends the record, updates the fence table and
@@ -29,6 +30,7 @@ import org.agrona.DirectBuffer;
  */
 final class RequestProcessor implements RequestHandler {
     private final RecordRef record = new RecordRef();
+    private final UnsafeBuffer name = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
     private final Sessions sessions;
     private final SessionNumbers numbers;
     private final FenceTable fences;
@@ -237,6 +239,10 @@ final class RequestProcessor implements RequestHandler {
             return;
         }
         final Verdict refusal = refusalOfName(session, Right.READ, read);
+        if (refusal == Verdict.NOT_ALLOWED) {
+            counters.onReadNotAllowed(
+                    session.permit().principal(), read.nameBuffer(), read.nameOffset(), read.nameLength());
+        }
         final int handle = refusal == null ? fences.find(read) : FenceTable.NO_HANDLE;
         respondToRead(session, correlationId, WireTemplates.READ, refusal, handle);
     }
@@ -252,8 +258,11 @@ final class RequestProcessor implements RequestHandler {
         } else if (writes.isReassigned(session, handle)) {
             // UNKNOWN_RESOURCE would claim that the resource has no record.
             refusal = Verdict.NOT_OPEN;
+        } else if (writes.mayAccess(session, Right.READ, handle)) {
+            refusal = null;
         } else {
-            refusal = writes.mayAccess(session, Right.READ, handle) ? null : Verdict.NOT_ALLOWED;
+            refusal = Verdict.NOT_ALLOWED;
+            counters.onReadNotAllowed(session.permit().principal(), name, 0, fences.copyName(handle, name, 0));
         }
         respondToRead(session, correlationId, WireTemplates.READ_BY_HANDLE, refusal, handle);
     }

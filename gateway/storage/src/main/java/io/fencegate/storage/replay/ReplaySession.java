@@ -39,6 +39,13 @@ final class ReplaySession implements ReaderProtocol {
     public void onRequest(final RequestHeader received, final long nowNs) {
         final ReplayRequest request = stream == null && verdict == null ? ReplayRequest.decode(received) : null;
         final Verdict refusal = refusalOf(request);
+        if (refusal == Verdict.NOT_ALLOWED) {
+            context.counters.onReadNotAllowed(
+                    connection.session().permit().principal(),
+                    request.name(),
+                    0,
+                    request.name().capacity());
+        }
         if (refusal != null) {
             end(refusal);
             return;

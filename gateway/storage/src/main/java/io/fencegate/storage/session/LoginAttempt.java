@@ -1,5 +1,6 @@
 package io.fencegate.storage.session;
 
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.core.login.LoginChallenge;
@@ -94,6 +95,13 @@ public final class LoginAttempt {
 
     public State state() {
         return state;
+    }
+
+    /** Returns the principal that the client has claimed to be if it exists, and otherwise the anonymous one. */
+    public Principal claimed() {
+        return check != null && credentials.book().knows(check.hello().principal())
+                ? check.hello().principal()
+                : Principal.ANONYMOUS;
     }
 
     /** Returns the challenge, or null before the client has sent its name. */

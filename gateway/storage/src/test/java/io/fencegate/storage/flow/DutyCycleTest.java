@@ -500,31 +500,32 @@ class DutyCycleTest {
     }
 
     @Test
-    void outsideItsPrefixASessionIsRefusedLearnsNothingAndLeavesNoTrace() {
+    void outsideItsPrefixASessionIsRefusedLearnsNothingAndItsWritesAreJournaled() {
         serve(false);
         opened(alice, ALICE, T2);
         final PaperCaller limited = new PaperCaller(new Session(LIMITS, nowNs, permitWithin("orders/")));
         hello(limited, BOB);
 
+        write(limited, T1, 1);
+        turn();
         open(limited, BOB, Token.of(2, 1));
         turn();
         limited.sends(session -> duty.requests().onRead(session, 2, name()));
         turn();
         limited.sends(session -> duty.requests().onReadByHandle(session, 3, 0));
         turn();
-        write(limited, T1, 1);
-        turn();
 
+        final String refusal = "journal refusal NOT_ALLOWED " + T1 + " of " + BOB + " fence " + T2 + " omitted 0 name ";
         assertEquals(
-                List.of("NOT_ALLOWED", "NOT_ALLOWED", "NOT_ALLOWED", "NOT_ALLOWED"),
+                List.of(refusal, "NOT_ALLOWED", "NOT_ALLOWED", "NOT_ALLOWED", "NOT_ALLOWED"),
                 effects,
-                "and nothing is journaled");
+                "the open is over the limit of one a second");
         assertEquals(0, fenceTold, "not even who fences what it may not use");
         assertEquals(T2, fences.token(0));
         effects.clear();
         write(alice, T2, 1);
         turn();
-        assertEquals(List.of("journal write 1", "ACCEPTED at 3"), effects);
+        assertEquals(List.of("journal write 1", "ACCEPTED at 4"), effects);
     }
 
     private static Permit permitWithin(final String prefix) {
