@@ -144,6 +144,22 @@ class Sync:
     def write(self, name: str, payloads: list[str], if_next: int | None = None) -> int:
         return self.locks[name].write(*payloads, if_next=if_next)
 
+    def write_each(self, name: str, payloads: list[str]) -> list[int | str]:
+        def write(payload: str) -> int | str:
+            try:
+                return self.locks[name].write(payload)
+            except fencegate.FencegateError as error:
+                return kind_of(error)
+
+        return on_threads(write, payloads)
+
+    def send(self, name: str, payloads: list[str]) -> None:
+        for payload in payloads:
+            self.locks[name].send(payload)
+
+    def flush(self, name: str) -> None:
+        self.locks[name].flush()
+
     def trim(self, name: str, before: int) -> None:
         self.locks[name].trim(before)
 
@@ -373,6 +389,17 @@ class Async:
 
     async def write(self, name: str, payloads: list[str], if_next: int | None = None) -> int:
         return await self.locks[name].write(*payloads, if_next=if_next)
+
+    async def write_each(self, name: str, payloads: list[str]) -> list[int | str]:
+        outcomes = await asyncio.gather(*map(self.locks[name].write, payloads), return_exceptions=True)
+        return [outcome if isinstance(outcome, int) else kind_of(outcome) for outcome in outcomes]
+
+    async def send(self, name: str, payloads: list[str]) -> None:
+        for payload in payloads:
+            await self.locks[name].send(payload)
+
+    async def flush(self, name: str) -> None:
+        await self.locks[name].flush()
 
     async def trim(self, name: str, before: int) -> None:
         await self.locks[name].trim(before)

@@ -104,6 +104,7 @@ export class Gate {
       const held = await this.#lockForJob(name, job, COMMON_OPTIONS, options);
       try {
         const result = await job(held);
+        await held.flush();
         if (!held.loss) {
           return result;
         }

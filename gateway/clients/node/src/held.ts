@@ -1,13 +1,16 @@
 import type { Grant } from "./acquire.js";
 import { bytesOf, checkOffset, checkOptions, checkRange } from "./arguments.js";
+import { Batch, type Outcome } from "./batch.js";
 import { InDoubtError, LockLostError, OffsetMismatchError } from "./errors.js";
 import { Exchange } from "./exchange.js";
 import { Keeper } from "./keeper.js";
 import { renew } from "./lease.js";
 import type { Pool } from "./pool.js";
 import type { Words } from "./resp.js";
-import { DAY_MS, now, waitAtMost } from "./runtime.js";
+import { DAY_MS, now, waitAtMost, warn } from "./runtime.js";
 import { TTL_MIN_MS } from "./url.js";
+
+const SEND_BATCHES_MAX = 4;
 
 /** A record's content. A string is stored as UTF-8. */
 export type Payload = string | Uint8Array;
@@ -29,6 +32,12 @@ export class HeldLock {
   /** It is created at its first use, because that is slow and most locks never need it. */
   #aborter: AbortController | undefined;
   #writes: Promise<unknown> = Promise.resolve();
+  /** The newest of the writes, if later appends may join it. */
+  #newest: { batch: Batch; outcomes: Promise<Outcome[]> } | undefined;
+  /** The batches of `send` that have not ended, oldest first. */
+  readonly #sending: Promise<unknown>[] = [];
+  /** The first failure of those since the last flush. */
+  #sendFailure: Error | undefined;
   /** The holder's call of `release`. */
   #release: Promise<void> | undefined;
   /** The release of the lease, by the holder or by the closing gate. */
@@ -103,6 +112,11 @@ export class HeldLock {
   }
 
   /** @internal */
+  get sendFailure(): Error | undefined {
+    return this.#sendFailure;
+  }
+
+  /** @internal */
   checkNotLost(): void {
     const { loss } = this;
     if (loss) {
@@ -112,7 +126,9 @@ export class HeldLock {
   }
 
   /**
-   * Appends all payloads exactly once, or none, and returns the first one's offset. Writes are stored in call order.
+   * Appends all payloads exactly once, or none, and returns the first one's offset. Writes are stored in call order,
+   * and those that wait together share a commit.
+   *
    * It fails with `OffsetMismatchError` unless that offset is `ifNext`, and with `LockLostError` once the lock is lost.
    */
   async write(payloads: Payload | readonly Payload[], options: { ifNext?: number } = {}): Promise<number> {
@@ -121,23 +137,58 @@ export class HeldLock {
     if (ifNext !== undefined) {
       checkOffset("ifNext", ifNext);
     }
-    const copies = Array.from(Array.isArray(payloads) ? payloads : [payloads], bytesOf);
-    return this.#enqueue(async () => {
-      const offset = this.nextOffset;
+    const copies = copy(payloads);
+    if (ifNext === undefined) {
+      const { batch, outcomes } = this.#join(copies, false);
+      const index = batch.size - 1;
+      const outcome = (await outcomes)[index] as Outcome;
+      if (typeof outcome !== "number") {
+        throw outcome;
+      }
+      return outcome;
+    }
+    return this.#enqueue(() => {
+      this.#checkWritable();
       // The proxy would take an earlier offset for a repeat, and accept it if the payload were the same.
-      if (ifNext !== undefined && ifNext !== offset) {
+      if (ifNext !== this.nextOffset) {
         throw this.#mismatch(`ifNext=${ifNext}`);
       }
-      await this.#store(["FG.APPEND", this.#grant.lease.ticket, offset, ...copies]);
-      this.#grant.nextOffset = offset + copies.length;
-      return offset;
+      return this.#append(copies);
     });
+  }
+
+  /**
+   * Queues a write, and waits only while about 4,000 records or 4 MiB are pending. After a failure nothing more is
+   * stored. `send` and `write` then fail with it, until `flush` has.
+   */
+  async send(payloads: Payload | readonly Payload[]): Promise<void> {
+    const copies = copy(payloads);
+    if (this.#sendFailure) {
+      throw this.#sendFailure;
+    }
+    this.checkNotLost();
+    this.#join(copies, true);
+    await this.#sending.at(-1 - SEND_BATCHES_MAX);
+  }
+
+  /** Waits until everything that was sent is stored, or fails with the first failure. A release does so too. */
+  async flush(): Promise<void> {
+    await this.#sending.at(-1);
+    const failure = this.#sendFailure;
+    // The failure stays until every batch after the failed one has been dropped.
+    if (this.#sending.length === 0) {
+      this.#sendFailure = undefined;
+    }
+    if (failure) {
+      throw failure;
+    }
   }
 
   /** Removes the records below an offset, which is at most `nextOffset`. It is ordered, and fails, like a write. */
   async trim(before: number): Promise<void> {
     checkOffset("before", before);
     await this.#enqueue(async () => {
+      this.#checkWritable();
       if (before > this.nextOffset) {
         throw this.#mismatch(`before=${before}`);
       }
@@ -148,6 +199,7 @@ export class HeldLock {
   /** Deletes all records. The lock stays held, and offsets start at 0 again. It is ordered, and fails, like a write. */
   async delete(): Promise<void> {
     await this.#enqueue(async () => {
+      this.#checkWritable();
       if (this.#mayHaveDelayedWrite) {
         // Its offset would become valid again. Only a new token fences it.
         const reason = "a delayed copy of a write could follow the deletion, so acquire it again to delete";
@@ -183,11 +235,15 @@ export class HeldLock {
     this.checkNotLost();
   }
 
-  /** Awaits the writes, and releases the lock. It fails if that was lost, unless a write or `isHeld` has shown it. */
+  /** Awaits the writes, and releases the lock. It fails like `flush`, or else with a loss that no call has shown. */
   release(): Promise<void> {
     const isFirst = this.#release === undefined;
     this.#release ??= this.#writes.then(async () => {
       const lossAtRelease = await this.#end();
+      await this.#sending.at(-1);
+      if (this.#sendFailure) {
+        throw this.#sendFailure;
+      }
       const loss = this.#loss ?? lossAtRelease;
       if (loss && !this.#isLossSeen) {
         throw new LockLostError(loss.verdict, `${loss.detail} Writes that have completed are stored.`);
@@ -219,12 +275,56 @@ export class HeldLock {
 
   #enqueue<T>(write: () => Promise<T>): Promise<T> {
     this.#checkNotReleased();
-    const written = this.#writes.then(() => {
-      this.checkNotLost();
-      return write();
-    });
+    this.#newest = undefined;
+    const written = this.#writes.then(write);
     this.#writes = written.catch(() => undefined);
     return written;
+  }
+
+  /** Adds an append to the newest batch, or else to a new one. */
+  #join(payloads: Buffer[], isSend: boolean): { batch: Batch; outcomes: Promise<Outcome[]> } {
+    this.#checkNotReleased();
+    if (this.#newest?.batch.isOfSends === isSend && this.#newest.batch.tryAdd(payloads)) {
+      return this.#newest;
+    }
+    const batch = new Batch(isSend);
+    batch.tryAdd(payloads);
+    const outcomes = this.#enqueue(() => this.#storeBatch(batch));
+    if (isSend) {
+      this.#sending.push(outcomes);
+    }
+    return (this.#newest = { batch, outcomes });
+  }
+
+  async #storeBatch(batch: Batch): Promise<Outcome[]> {
+    const outcomes = await batch.store(async (payloads) => {
+      this.#checkWritable();
+      return this.#append(payloads);
+    });
+    if (batch.isOfSends) {
+      void this.#sending.shift();
+      const failure = outcomes.find((outcome) => typeof outcome !== "number");
+      if (failure && !this.#sendFailure) {
+        this.#sendFailure = failure;
+        warn(`Records that were sent have failed: resource=${this.name} cause=${failure.message}`);
+      }
+    }
+    return outcomes;
+  }
+
+  #checkWritable(): void {
+    this.checkNotLost();
+    if (this.#sendFailure) {
+      // The write would follow a gap.
+      throw this.#sendFailure;
+    }
+  }
+
+  async #append(payloads: Buffer[]): Promise<number> {
+    const offset = this.nextOffset;
+    await this.#store(["FG.APPEND", this.#grant.lease.ticket, offset, ...payloads]);
+    this.#grant.nextOffset = offset + payloads.length;
+    return offset;
   }
 
   /** Giving up a write in doubt loses the lock, so it is repeated while the lock is held, for up to one TTL. */
@@ -288,6 +388,10 @@ export class HeldLock {
     }
     return this.#ending;
   }
+}
+
+function copy(payloads: Payload | readonly Payload[]): Buffer[] {
+  return Array.from(Array.isArray(payloads) ? payloads : [payloads], bytesOf);
 }
 
 /**

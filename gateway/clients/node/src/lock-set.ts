@@ -106,6 +106,10 @@ export class LockSet {
   async #releaseAll(): Promise<void> {
     const members = [...this.#members.values()].reverse();
     const outcomes = await Promise.allSettled(members.map((held) => held.release()));
+    const unsent = members.find((held) => held.sendFailure)?.sendFailure;
+    if (unsent) {
+      throw unsent;
+    }
     const failure = outcomes.find((outcome) => outcome.status === "rejected");
     if (failure && !members.some((held) => held.isLossSeen)) {
       throw failure.reason;

@@ -27,6 +27,7 @@ const waitOf = ({ timeout, cancel_after }) => ({
 });
 const reportLoss = (name, { signal }) =>
   signal.addEventListener("abort", () => print({ id: `lost ${name}`, result: signal.reason.verdict }));
+const kindOf = (error) => (error instanceof FencegateError ? error.name.replace(/Error$/, "") : "Other");
 const increment = async (held) => held.write(String(Number(await gate.last(held.name)) + 1));
 
 const operations = {
@@ -77,6 +78,14 @@ const operations = {
     await concurrently("", tasks, () => gate.withLocks(names, job));
   },
   write: ({ name, payloads, if_next }) => locks.get(name).write(payloads, { ifNext: if_next }),
+  write_each: ({ name, payloads }) =>
+    Promise.all(payloads.map((payload) => locks.get(name).write(payload).catch(kindOf))),
+  async send({ name, payloads }) {
+    for (const payload of payloads) {
+      await locks.get(name).send(payload);
+    }
+  },
+  flush: ({ name }) => locks.get(name).flush(),
   extend: ({ name, ttl }) => locks.get(name).extend(milliseconds(ttl)),
   trim: ({ name, before }) => locks.get(name).trim(before),
   delete: ({ name }) => locks.get(name).delete(),
@@ -216,8 +225,7 @@ async function run(request) {
   try {
     return { result: (await operations[request.op](request)) ?? null };
   } catch (error) {
-    const kind = error instanceof FencegateError ? error.name.replace(/Error$/, "") : "Other";
-    return { error: error.name === "TimeoutError" ? "Cancelled" : kind, message: error.message };
+    return { error: error.name === "TimeoutError" ? "Cancelled" : kindOf(error), message: error.message };
   }
 }
 

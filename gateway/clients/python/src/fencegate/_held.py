@@ -1,10 +1,13 @@
 """What the synchronous and the asyncio `HeldLock` share."""
 
+import copy
 import weakref
 from collections.abc import Callable, Sequence
+from functools import partial
 from typing import TypeAlias
 
 from . import _writes
+from ._batches import Batch
 from ._client import Call, Client
 from ._errors import LockLost
 from ._lease import Lease
@@ -26,6 +29,12 @@ def once(callback: Callable[[LockLost], object]) -> Callable[[LockLost], object]
         return first(loss)
 
     return call_once
+
+
+def _copy(payloads: Sequence[Payload]) -> list[bytes]:
+    if not all(isinstance(payload, Payload) for payload in payloads):
+        raise TypeError("A payload must be bytes or str. For a batch, call write(a, b) or write(*payloads).")
+    return [payload.encode() if isinstance(payload, str) else bytes(payload) for payload in payloads]
 
 
 class BaseHeldLock:
@@ -63,12 +72,39 @@ class BaseHeldLock:
         return f"HeldLock(name={self.name!r}, token={self.token})"
 
     def _append(self, payloads: Sequence[Payload], if_next: int | None) -> Call[int]:
-        if not all(isinstance(payload, Payload) for payload in payloads):
-            raise TypeError("A payload must be bytes or str. For a batch, call write(a, b) or write(*payloads).")
+        data = _copy(payloads)
+        if if_next is None:
+            return self._queue(_writes.append_with_others(self._lease, data))
         if isinstance(if_next, str | bytes):
             raise TypeError(f"An offset must be int: {if_next=}")
-        data = [payload.encode() if isinstance(payload, str) else bytes(payload) for payload in payloads]
         return self._write(_writes.append(self._lease, data, if_next))
+
+    def _send(self, payloads: Sequence[Payload]) -> Call[None] | None:
+        """Returns the wait for room, if there is none."""
+        data = _copy(payloads)
+        lease = self._lease
+        if (failure := lease.sends.failure) and not lease.is_inherited:
+            raise copy.copy(failure)
+        lease.check_held()
+        return self._await_stored(lease.sends.add(data, self._start_sending))
+
+    def _start_sending(self, batch: Batch) -> None:
+        """If the reactor has stopped, the batch stays queued, and the next flush fails."""
+        reactor = self._client.reactor
+        reactor.post(partial(reactor.spawn, _writes.store_sent(self._lease, batch)))
+
+    def _flush(self) -> Call[None] | None:
+        """Returns the wait for the records that were sent, if any are pending. `_raise_send_failure` must follow."""
+        return None if self._lease.is_inherited else self._await_stored(self._lease.sends.newest())
+
+    def _await_stored(self, batch: Batch | None) -> Call[None] | None:
+        if not batch:
+            return None
+        return Call(_writes.await_stored(batch), error_of_failure=partial(_writes.error_of_failure, self._lease))
+
+    def _raise_send_failure(self) -> None:
+        if not self._lease.is_inherited and (failure := self._lease.sends.take_failure()):
+            raise copy.copy(failure)
 
     def _trim(self, before: int) -> Call[None]:
         if type(before) is not int:
@@ -81,10 +117,14 @@ class BaseHeldLock:
         return self._write(_writes.delete(self._lease))
 
     def _write(self, write: Operation[T]) -> Call[T]:
+        return self._queue(_writes.in_order(self._lease, write))
+
+    def _queue(self, write: Operation[T]) -> Call[T]:
         lease = self._lease
         lease.check_held()
+        lease.sends.close_newest()
         return Call(
-            _writes.in_order(lease, write),
+            write,
             undo=lambda _: _writes.on_interrupted(lease),
             error_of_failure=lambda reason: _writes.error_of_failure(lease, reason),
         )
@@ -114,6 +154,15 @@ class BaseHeldLock:
     def _release(self) -> Call[None]:
         self._is_released = True
         return Call(self._client.locks.release(self._lease), is_shielded=True)
+
+    def _raise_unflushed(self, is_failing: bool) -> None:
+        """A leader that has lost its lock starts again instead."""
+        lease = self._lease
+        if is_failing or lease.is_inherited or (lease.request.is_leader and lease.loss()):
+            return
+        if failure := lease.sends.final_failure(lease.name):
+            lease.is_loss_seen = True
+            raise copy.copy(failure)
 
     def _raise_unseen_loss(self, is_failing: bool) -> None:
         lease = self._lease

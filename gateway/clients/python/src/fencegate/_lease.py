@@ -8,6 +8,7 @@ from contextlib import suppress
 from time import monotonic
 from typing import Any
 
+from ._batches import Batch, Sends
 from ._errors import FencegateError, LockLost
 from ._exchange import Exchange
 from ._native import log
@@ -31,6 +32,8 @@ class Lease:
         self.renew_at = sent_at + self.ttl / 3
         self.minimum_end = monotonic() + request.minimum_hold
         self.writing = Limiter(1)
+        self.open_batch: Batch | None = None  # That of the newest write in the queue, if others may join it.
+        self.sends = Sends()
         self.has_deleted = False
         self.may_have_delayed_write = False
         self.closed = Event()

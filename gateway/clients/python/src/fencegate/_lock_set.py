@@ -123,6 +123,10 @@ class BaseLockSet(Generic[Held]):
             held._is_released = True
         return Call(self._client.locks.release_all(self._leases), is_shielded=True)
 
+    def _raise_unflushed(self, is_failing: bool) -> None:
+        for held in self._members.values():
+            held._raise_unflushed(is_failing)
+
     def _raise_unseen_loss(self, is_failing: bool) -> None:
         was_seen = any(lease.is_loss_seen for lease in self._leases)
         for held in self._members.values():

@@ -49,6 +49,8 @@ class Locks:
         self._end(lease)
 
     def release(self, lease: Lease) -> Operation[None]:
+        if batch := lease.sends.newest():
+            yield batch.done, math.inf
         yield from _await_writes(lease, self._timeout)
         release = self._end(lease)
         # A loss may be due to an outage. After a close, however, the process may exit next.

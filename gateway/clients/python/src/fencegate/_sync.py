@@ -26,6 +26,7 @@ def _exit(self: "HeldLock | LockSet", failure: type[BaseException] | None, *_: o
         pass
     except MemoryError:
         self._client.reactor.on_out_of_memory()  # The release may not have started, so the lock must be lost.
+    self._raise_unflushed(failure is not None)
     self._raise_unseen_loss(failure is not None)
 
 
@@ -38,6 +39,20 @@ class HeldLock(BaseHeldLock):
         Raises `OffsetMismatch` unless that offset is `if_next`, and `LockLost` once the lock is lost.
         """
         return self._client.run(self._append((payload, *more), if_next))
+
+    def send(self, payload: Payload, *more: Payload) -> None:
+        """Queues a write, and waits only while about 4,000 records or 4 MiB are pending.
+
+        After a failure nothing more is stored. `send` and `write` then raise it, until `flush` has.
+        """
+        if wait := self._send((payload, *more)):
+            self._client.run(wait)
+
+    def flush(self) -> None:
+        """Waits until everything that was sent is stored, or raises the first failure. A release does so too."""
+        if wait := self._flush():
+            self._client.run(wait)
+        self._raise_send_failure()
 
     def trim(self, before: int) -> None:
         """Gives up the records below an offset. It raises what `write` raises."""
@@ -171,6 +186,7 @@ class Gate:
             with self._acquire(LockRequest(name, ttl, is_leader=True)) as held:
                 try:
                     result = job(held)
+                    held.flush()
                 except (LockLost, InDoubt):
                     if not held._lease.loss():
                         raise

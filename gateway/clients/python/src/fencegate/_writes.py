@@ -1,21 +1,114 @@
-"""The appends, trims and deletions of a lock, which run one at a time and in call order."""
+"""The appends, trims and deletions of a lock, which run in call order. Appends that wait together share a command."""
 
+import copy
+import logging
+from itertools import accumulate, chain
+from math import inf
 from time import monotonic
 
-from ._errors import FencegateError, InDoubt, LockLost, OffsetMismatch
+from ._batches import Batch
+from ._errors import FencegateError, InDoubt, InvalidRequest, LockLost, OffsetMismatch
 from ._exchange import Exchange
 from ._lease import Lease
+from ._native import log
 from ._resp import Word
 from ._tasks import Operation, T
 
 
 def in_order(lease: Lease, write: Operation[T]) -> Operation[T]:
+    lease.open_batch = None
     yield from lease.writing.acquire()
     try:
-        lease.check_held()
+        _check_writable(lease)
         return (yield from write)
     finally:
         lease.writing.release()
+
+
+def _check_writable(lease: Lease) -> None:
+    lease.check_held()
+    if failure := lease.sends.failure:  # The write would follow a gap.
+        raise copy.copy(failure)
+
+
+def append_with_others(lease: Lease, payloads: list[bytes]) -> Operation[int]:
+    """Each caller waits for its turn. The first of a batch stores all of it, and the others find their results."""
+    batch = lease.open_batch
+    if not (batch and batch.try_add(payloads)):
+        batch = lease.open_batch = Batch()
+        batch.try_add(payloads)
+    index = len(batch.parts) - 1
+    try:
+        yield from lease.writing.acquire()
+    except Exception:
+        if batch.is_started:
+            on_interrupted(lease)
+        else:
+            batch.parts[index] = []
+        raise
+    try:
+        if not batch.is_started:
+            yield from _store(lease, batch)
+        if _must_split(batch):
+            _check_writable(lease)
+            return (yield from append(lease, payloads, None))
+    finally:
+        lease.writing.release()
+    if batch.error:
+        raise copy.copy(batch.error)
+    return batch.offsets[index]
+
+
+def store_sent(lease: Lease, batch: Batch) -> Operation[None]:
+    """Stores a batch of `lease.sends`, unless an earlier one has failed."""
+    lease.open_batch = None
+    yield from lease.writing.acquire()
+    try:
+        lease.sends.on_started(batch)
+        yield from _store(lease, batch)
+        if _must_split(batch):
+            batch.error = yield from _store_singly(lease, batch)
+        if batch.error and not lease.sends.failure:
+            log(logging.WARNING, "Records that were sent have failed: resource=%s cause=%s", lease.name, batch.error)
+        lease.sends.on_ended(batch)
+    finally:
+        lease.writing.release()
+
+
+def await_stored(batch: Batch) -> Operation[None]:
+    yield batch.done, inf
+
+
+def _store(lease: Lease, batch: Batch) -> Operation[None]:
+    batch.is_started = True
+    try:
+        _check_writable(lease)
+        offset = yield from append(lease, list(chain.from_iterable(batch.parts)), None)
+        batch.offsets = list(accumulate(map(len, batch.parts), initial=offset))
+    except (FencegateError, RuntimeError) as error:
+        batch.error = error.with_traceback(None)
+    except Exception:
+        batch.error = InDoubt("IN_DOUBT", f"The write may have been stored: resource={lease.name}")
+        raise
+    finally:
+        if lease.open_batch is batch:
+            lease.open_batch = None
+
+
+def _must_split(batch: Batch) -> bool:
+    """A payload that is too large must not fail the other calls."""
+    return isinstance(batch.error, InvalidRequest) and len(batch.parts) > 1
+
+
+def _store_singly(lease: Lease, batch: Batch) -> Operation[Exception | None]:
+    """Returns the error at which it has stopped."""
+    try:
+        for payloads in batch.parts:
+            _check_writable(lease)
+            yield from append(lease, payloads, None)
+    except (FencegateError, RuntimeError) as error:
+        return error
+    return None
 
 
 def on_interrupted(lease: Lease) -> None:

@@ -34,6 +34,7 @@ async def _exit(self: "HeldLock | LockSet", failure: type[BaseException] | None,
         pass
     except MemoryError:
         self._client.reactor.on_out_of_memory()  # The release may not have started, so the lock must be lost.
+    self._raise_unflushed(failure is not None)
     self._raise_unseen_loss(failure is not None)
 
 
@@ -48,6 +49,17 @@ class HeldLock(BaseHeldLock):
     async def write(self, payload: Payload, *more: Payload, if_next: int | None = None) -> int:
         """Like `fencegate.HeldLock.write`. Cancelling a write that was sent loses the lock, as it may be stored."""
         return await self._client.run_async(self._append((payload, *more), if_next))
+
+    async def send(self, payload: Payload, *more: Payload) -> None:
+        """Like `fencegate.HeldLock.send`. Cancelling it does not withdraw the write."""
+        if wait := self._send((payload, *more)):
+            await self._client.run_async(wait)
+
+    async def flush(self) -> None:
+        """Waits until everything that was sent is stored, or raises the first failure. A release does so too."""
+        if wait := self._flush():
+            await self._client.run_async(wait)
+        self._raise_send_failure()
 
     async def trim(self, before: int) -> None:
         """Gives up the records below an offset. It raises what `write` raises."""
@@ -196,6 +208,9 @@ class Gate:
         while True:
             async with await self._acquire(LockRequest(name, ttl, is_leader=True)) as held:
                 task = await _run_until_lost(job(held), held)
+                if not (task.cancelled() or task.exception()):
+                    with suppress(LockLost, InDoubt):  # The lock is then lost.
+                        await held.flush()
                 if not held._lease.loss():
                     return task.result()
                 with suppress(LockLost, InDoubt, asyncio.CancelledError):
