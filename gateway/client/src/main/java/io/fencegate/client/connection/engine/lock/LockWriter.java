@@ -58,6 +58,9 @@ public final class LockWriter implements Polled {
     private static final long BURST_POLL_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final int BURST_WRITES_MIN = 8;
 
+    /** Each takes an exception, and those of a large window would delay the renewals. */
+    private static final int TIMEOUTS_PER_CYCLE = 64;
+
     /** A deferred open follows after this time if the resource has no record, so that its fence is not reclaimed. */
     private static final long EMPTY_UNOPENED_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -495,13 +498,24 @@ public final class LockWriter implements Polled {
         }
         final int pendingBefore = session.window().size() - timedOut;
         reportOutcomes();
-        while (hasPending() && tenure.slot.hasPassed(progressNs(oldestPending().offeredNs) + loop.timeoutNs(), nowNs)) {
-            timeOutOldest();
-        }
+        timeOutOverdue(nowNs);
 
         // Only here, so that a thread that writes in a loop keeps its window from one write to the next.
         session.recycleWindow();
         return session.window().size() - timedOut != pendingBefore;
+    }
+
+    private void timeOutOverdue(final long nowNs) {
+        for (int left = TIMEOUTS_PER_CYCLE; hasPending(); left--) {
+            if (!tenure.slot.hasPassed(progressNs(oldestPending().offeredNs) + loop.timeoutNs(), nowNs)) {
+                return;
+            }
+            if (left == 0) {
+                tenure.wake();
+                return;
+            }
+            timeOutOldest();
+        }
     }
 
     /** Whether the lock need not wait for the open any longer. */
