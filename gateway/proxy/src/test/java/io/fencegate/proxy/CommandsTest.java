@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.log.Bookmark;
+import io.fencegate.client.log.FeedBookmark;
+import io.fencegate.client.log.FeedPage;
+import io.fencegate.client.log.FeedRecord;
 import io.fencegate.client.log.Offsets;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.semaphore.FreeSlots;
@@ -126,6 +129,18 @@ class CommandsTest extends ProxyFixture {
     }
 
     @Test
+    void aFeedsPageHasItsBookmarkAndEveryField() throws IOException {
+        final FeedRecord record =
+                new FeedRecord(FeedRecord.Kind.WRITE, "a/1", 2, 3, 4, "shop", 5, true, new byte[] {'x'});
+        assertEquals(
+                "['first' :1 [['write' 'a/1' :2 '3' '4' 'shop' :5 :1 'x']]]",
+                run(
+                        "FG.FEED a/ next BLOCK 7",
+                        "feed a/ next 100 7",
+                        new FeedPage(List.of(record), FeedBookmark.FIRST, true)));
+    }
+
+    @Test
     void resp3HasMapsAndItsOwnNull() throws IOException {
         final String hello = client.call("HELLO", "3", "SETNAME", "me");
         assertTrue(hello.startsWith("{'server' 'fencegate' 'version' '6.0.0' 'proto' :3 "), hello);
@@ -150,7 +165,7 @@ class CommandsTest extends ProxyFixture {
                 "CLIENT SETINFO LIB-NAME x|+OK",
                 "CLIENT ID|:1",
                 "CLIENT GETNAME|$-1",
-                "COMMAND COUNT|:27",
+                "COMMAND COUNT|:28",
                 "COMMAND DOCS|[]",
                 "COMMAND INFO fg.get set|[['fg.get' :2 [] :0 :0 :0] $-1]"
             })
@@ -182,6 +197,8 @@ class CommandsTest extends ProxyFixture {
         "FG.APPEND t -1 a, MALFORMED",
         "FG.READ a 0 COUNT 0, MALFORMED",
         "FG.READ a 0 COUNT 4294967297, MALFORMED",
+        "FG.FEED a fgf_damaged, MALFORMED",
+        "FG.FEED a start COUNT 0, MALFORMED",
         "FG.LIST a b, MALFORMED",
         "FG.GET a\u00ff, BAD_NAME",
         "FG.LIST \u00ed\u00a0\u0080, BAD_NAME"

@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
         description = {
             "Print, verify or hash the records of a journal.",
             "Opens the journal read-only, so the gateway may be running. Each part of the range that it cannot see,"
-                    + " such as one that retention has removed, is printed as a row of the kind gap."
+                    + " such as one that retention has removed, is printed as a row of the kind gap.",
+            "With --url, follows the writes under a prefix over the network instead."
         },
         footer = {
             "",
@@ -34,9 +35,10 @@ import picocli.CommandLine.Option;
                     + " records=4 generations=1 resources=1 fencesRaised=1 ...",
             "  $ fencegate audit ~/.local/state/fencegate --against 5f0c3a9e1b7d2c48:1-4:9b1c...",
             "  same: the records match the hash: ...",
+            "  $ fencegate audit --url fencegate+tls://a,b,c --prefix orders/ --bookmark-file orders.bookmark",
             "",
             "Exit codes: 0 success; 1 the answer has a gap, or retention prevents the check against a checkpoint;"
-                    + " 2 invalid usage, or no journal; 4 the journal is damaged, violates a fencing rule or does"
+                    + " with --url, also a refusal; 2 invalid usage, or no journal; 3 with --url, no response; 4 the journal is damaged, violates a fencing rule or does"
                     + " not match the checkpoint."
         })
 public final class AuditCommand extends JournalDirectoryCommand {
@@ -105,16 +107,29 @@ public final class AuditCommand extends JournalDirectoryCommand {
             description = "Print every column in full on a terminal too. By default the table is fitted to its width.")
     private boolean wide;
 
+    @Mixin
+    private RemoteAudit remote;
+
     public AuditCommand(final Terminal terminal) {
         super(terminal);
     }
 
     @Override
-    protected int execute(final Path directory) {
+    public Integer call() {
         if (payloads && format == RowFormat.CSV) {
             throw new CommandException(ExitCode.USAGE, "--payloads prints JSON lines; leave out --format csv");
         }
         format = json() || payloads ? RowFormat.JSON : format;
+        if (!remote.isGiven()) {
+            return super.call();
+        }
+        final ScanProgress progress = new ScanProgress(terminal());
+        final RowPrinter rows = new RowPrinter(terminal(), format, wide, payloads, progress);
+        return remote.run(terminal(), prefix, follow, rows, progress).code();
+    }
+
+    @Override
+    protected int execute(final Path directory) {
         if (proof.isGiven() && (verify || hasFilter() || follow)) {
             // A hash covers a fixed, unfiltered range of records, and proves nothing about later ones.
             throw new CommandException(

@@ -2,6 +2,7 @@ package io.fencegate.app.audit;
 
 import io.fencegate.app.cli.TerminalWidth;
 import io.fencegate.app.output.Terminal;
+import io.fencegate.client.log.FeedRecord;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Prints records as rows, in batches.
@@ -110,6 +112,37 @@ final class RowPrinter {
             addPayload(record.bytes());
         }
         endRow();
+    }
+
+    /** Adds the row of a feed's record, which has fewer values than a stored one. */
+    void add(final FeedRecord record) {
+        for (final Column column : Column.values()) {
+            cell(column, valueOf(record, column));
+        }
+        if (hasPayloads && record.payload().length > 0) {
+            addPayload(new UnsafeBuffer(record.payload()));
+        }
+        endRow();
+    }
+
+    private String valueOf(final FeedRecord record, final Column column) {
+        return switch (column) {
+            case POSITION -> Long.toString(record.position());
+            case TIME -> time(record.timestampNs());
+            case KIND ->
+                switch (record.kind()) {
+                    case WRITE -> "writeAccepted";
+                    case DELETION -> "resourceDeleted";
+                    case SNAPSHOT -> "snapshotChunk";
+                };
+            case RESOURCE -> format == RowFormat.TABLE ? NameText.printable(record.name()) : record.name();
+            case TOKEN, TOKEN_TEXT -> Long.toString(record.token());
+            case VERDICT -> Verdict.ACCEPTED.name();
+            case LENGTH -> Integer.toString(record.payload().length);
+            case PRINCIPAL -> record.principal();
+            case OFFSET -> record.offset() < 0 ? "" : Long.toString(record.offset());
+            default -> "";
+        };
     }
 
     private void addPayload(final DirectBuffer payload) {

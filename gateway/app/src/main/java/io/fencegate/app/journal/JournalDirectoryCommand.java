@@ -35,7 +35,7 @@ public abstract class JournalDirectoryCommand extends PrintingCommand {
     }
 
     @Override
-    public final Integer call() {
+    public Integer call() {
         final ParseResult parsed = command.commandLine().getParseResult();
         if (given != null && !options.printOnly()) {
             return run(given);

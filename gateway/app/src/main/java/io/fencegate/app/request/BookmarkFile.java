@@ -4,28 +4,33 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.assembly.secret.AtomicFile;
-import io.fencegate.client.LogReader;
-import io.fencegate.client.log.Bookmark;
 import io.fencegate.codecs.text.TextFiles;
 import io.fencegate.codecs.text.UnusableFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** The file of {@code read --bookmark-file}. Its bookmark is never ahead of the output. Runs on the main thread. */
-final class BookmarkFile {
+/**
+ * The file of {@code --bookmark-file}. Its bookmark is never ahead of the output. Runs on the main thread.
+ *
+ * @param <B> the bookmark, whose {@code toString} is its text
+ */
+public final class BookmarkFile<B> {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final int LENGTH_MAX = 4096;
+    private static final int LENGTH_MAX = 32 << 10;
 
     private final Path file;
     private final Terminal terminal;
-    private Bookmark saved;
-    private boolean hasStarted;
+    private final Function<String, B> parser;
+    private B saved;
     private long checkedNs = System.nanoTime();
 
     /** Reads the file if it exists. Fails now, before any record is printed, if it could not be replaced. */
-    BookmarkFile(final Path file, final Terminal terminal) {
+    public BookmarkFile(final Path file, final Terminal terminal, final Function<String, B> parser) {
+        this.parser = parser;
         this.file = file;
         this.terminal = terminal;
         if (!Files.notExists(file)) {
@@ -37,12 +42,12 @@ final class BookmarkFile {
         }
     }
 
-    private Bookmark read() {
+    private B read() {
         if (!Files.isRegularFile(file)) {
             throw failure("read", "it is not an accessible regular file");
         }
         try {
-            return parse("--bookmark-file " + file, TextFiles.read(file, LENGTH_MAX));
+            return parse("--bookmark-file " + file, TextFiles.read(file, LENGTH_MAX), parser);
         } catch (final UnusableFileException unusable) {
             throw new CommandException(ExitCode.USAGE, "--bookmark-file " + unusable.getMessage());
         } catch (final IOException e) {
@@ -51,33 +56,30 @@ final class BookmarkFile {
     }
 
     /** Parses the text that an option has led to. */
-    static Bookmark parse(final String option, final String text) {
+    public static <B> B parse(final String option, final String text, final Function<String, B> parser) {
         try {
-            return Bookmark.parse(text);
+            return parser.apply(text);
         } catch (final IllegalArgumentException invalid) {
             throw new CommandException(ExitCode.USAGE, option + ": " + invalid.getMessage());
         }
     }
 
     /** Returns the file's bookmark, or null if there is no file yet. */
-    Bookmark saved() {
+    public B saved() {
         return saved;
     }
 
     /** Saves a few times a second. */
-    void saveIfDue(final LogReader reader) {
-        hasStarted |= reader.isConnected();
+    public void saveIfDue(final Supplier<B> reached) {
         if (System.nanoTime() - checkedNs >= INTERVAL_NS) {
-            save(reader);
+            save(reached.get());
             checkedNs = System.nanoTime();
         }
     }
 
-    /** Flushes the output, and saves the bookmark after it. Does nothing if the output is closed or the start was refused. */
-    void save(final LogReader reader) {
-        final Bookmark reached = reader.bookmark();
-        hasStarted |= reader.isConnected();
-        if (hasStarted && !reached.equals(saved) && !terminal.out().checkError()) {
+    /** Flushes the output, and saves the bookmark after it. Does nothing if the output is closed. */
+    public void save(final B reached) {
+        if (!reached.equals(saved) && !terminal.out().checkError()) {
             if (Files.exists(file) && !read().equals(saved)) {
                 throw failure("write", "another reader has changed it; give each reader its own file");
             }

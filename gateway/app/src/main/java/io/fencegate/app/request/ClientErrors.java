@@ -72,6 +72,35 @@ public final class ClientErrors {
         };
     }
 
+    /** Like {@link #of}, for a feed, whose refusals are about the journal and not about one resource. */
+    public static CommandException ofFeed(final FencegateException failure) {
+        if (failure instanceof NotReachableException) {
+            return new CommandException(
+                    ExitCode.NOT_REACHABLE,
+                    "no response: " + detailsOf(failure) + "; check --url with: fencegate status");
+        }
+        if (!(failure instanceof RefusedException refused)) {
+            return of(failure, Path.of(""));
+        }
+        final String meaning = switch (refused.verdict()) {
+            case TRIMMED ->
+                "retention has removed the part of the journal at which the feed continues; look for its records in a"
+                        + " backup, or accept the gap: use --start first, with a new --bookmark-file";
+            case HISTORY_CHANGED ->
+                "the journal has lost records that were passed, was restored or split, or is another deployment's;"
+                        + " discard what was built from the feed and its --bookmark-file, and start again";
+            case NOT_ALLOWED -> "this principal may not read every name with the prefix; pass a longer --prefix";
+            case UNSUPPORTED -> "the gateway's release has no feeds; finish its upgrade";
+            default -> null;
+        };
+        return meaning == null
+                ? refused(refused)
+                : new CommandException(
+                        ExitCode.REFUSED,
+                        refused.verdict() + ": " + meaning + ": " + detailsOf(refused),
+                        Json.object().put("verdict", refused.verdict().name()).put("prefix", refused.resource()));
+    }
+
     /** Like {@link #of}, for the timeout of an atomic batch. */
     static CommandException ofBatch(final WriteUnansweredException noResponse) {
         return unanswered(

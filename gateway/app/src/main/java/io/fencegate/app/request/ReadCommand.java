@@ -117,9 +117,10 @@ public final class ReadCommand extends ClientCommand {
     private Bookmark bookmark;
 
     /** Null without the option. */
-    private BookmarkFile bookmarkFile;
+    private BookmarkFile<Bookmark> bookmarkFile;
 
     private RecordPrinter printer;
+    private boolean isStartAccepted;
     private boolean hasPrinted;
     private boolean isIncomplete;
 
@@ -151,9 +152,11 @@ public final class ReadCommand extends ClientCommand {
         if (fromBookmark != null && fromOffset != null) {
             throw new CommandException(ExitCode.USAGE, "--from-bookmark cannot be combined with --from-offset");
         }
-        bookmark = fromBookmark == null ? Bookmark.at(offset) : BookmarkFile.parse("--from-bookmark", fromBookmark);
+        bookmark = fromBookmark == null
+                ? Bookmark.at(offset)
+                : BookmarkFile.parse("--from-bookmark", fromBookmark, Bookmark::parse);
         if (bookmarkPath != null) {
-            bookmarkFile = new BookmarkFile(bookmarkPath, terminal());
+            bookmarkFile = new BookmarkFile<>(bookmarkPath, terminal(), Bookmark::parse);
             bookmark = Objects.requireNonNullElse(bookmarkFile.saved(), bookmark);
         }
     }
@@ -211,7 +214,11 @@ public final class ReadCommand extends ClientCommand {
 
     private void readFromOffset(final FencegateClient client) {
         try (LogReader reader = open(client).includeRemainingSnapshots()) {
-            final Runnable save = bookmarkFile == null ? () -> {} : () -> bookmarkFile.save(reader);
+            final Runnable save = () -> {
+                if (maySave(reader)) {
+                    bookmarkFile.save(reader.bookmark());
+                }
+            };
             if (follow) {
                 follow(() -> poll(reader), reader::isConnected, reader::unreachable, save);
                 return;
@@ -245,9 +252,15 @@ public final class ReadCommand extends ClientCommand {
     }
 
     private void saveIfDue(final LogReader reader) {
-        if (bookmarkFile != null) {
-            bookmarkFile.saveIfDue(reader);
+        if (maySave(reader)) {
+            bookmarkFile.saveIfDue(reader::bookmark);
         }
+    }
+
+    /** A start that was refused is not saved. */
+    private boolean maySave(final LogReader reader) {
+        isStartAccepted |= reader.isConnected();
+        return bookmarkFile != null && isStartAccepted;
     }
 
     private void replay(final FencegateClient client) {
