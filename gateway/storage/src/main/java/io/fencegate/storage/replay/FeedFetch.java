@@ -9,6 +9,7 @@ import io.fencegate.journal.index.FeedScan;
 import io.fencegate.journal.index.JournalIndex;
 import io.fencegate.storage.session.Session;
 import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -154,6 +155,11 @@ final class FeedFetch extends PendingRead {
     private Outcome refuse(final Verdict verdict) {
         responseLength = context.feedPublisher.refusal(correlationId, verdict);
         return Outcome.ENCODED;
+    }
+
+    @Override
+    DirectBuffer name() {
+        return prefix;
     }
 
     @Override

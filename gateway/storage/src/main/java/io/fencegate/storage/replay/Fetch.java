@@ -9,6 +9,7 @@ import io.fencegate.storage.fetch.FetchQuery;
 import io.fencegate.storage.fetch.FetchRules;
 import io.fencegate.storage.session.Session;
 import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -116,6 +117,11 @@ final class Fetch extends PendingRead {
         refusal = Verdict.OVERLOADED;
         responseLength = encodeRefusal();
         return Outcome.ENCODED;
+    }
+
+    @Override
+    DirectBuffer name() {
+        return name;
     }
 
     @Override

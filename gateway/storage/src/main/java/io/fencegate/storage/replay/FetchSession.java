@@ -88,6 +88,13 @@ final class FetchSession implements ReaderProtocol {
             return;
         }
         read.refusal = isAdmitted ? read.refusalFor(connection.session()) : Verdict.OVERLOADED;
+        if (read.refusal == Verdict.NOT_ALLOWED) {
+            context.counters.onReadNotAllowed(
+                    connection.session().permit().principal(),
+                    read.name(),
+                    0,
+                    read.name().capacity());
+        }
         ready.add(read);
     }
 

@@ -64,6 +64,11 @@ final class ListRequest extends PendingRead {
     }
 
     @Override
+    DirectBuffer name() {
+        return prefix;
+    }
+
+    @Override
     int encodeRefusal() {
         return publisher.refusal(correlationId, refusal);
     }

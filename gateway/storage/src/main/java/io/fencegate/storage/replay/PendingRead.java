@@ -2,6 +2,7 @@ package io.fencegate.storage.replay;
 
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.session.Session;
+import org.agrona.DirectBuffer;
 
 /** A fetch or a list that has not had its response. The replay agent's thread. */
 abstract class PendingRead extends Waiters.Waiter {
@@ -36,6 +37,9 @@ abstract class PendingRead extends Waiters.Waiter {
     PendingRead(final ReadPoint readPoint) {
         this.readPoint = readPoint;
     }
+
+    /** Returns the name or prefix that is to be read, which fills its buffer. */
+    abstract DirectBuffer name();
 
     /** Returns why a session may not have this request served here, or null. */
     abstract Verdict refusalFor(Session reader);
