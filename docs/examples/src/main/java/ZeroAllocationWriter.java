@@ -1,4 +1,3 @@
-import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.WriteListener;
@@ -15,10 +14,9 @@ public class ZeroAllocationWriter implements WriteListener {
     private final IdleStrategy idle = new BackoffIdleStrategy();
     private long accepted;
 
-    /** Takes client.aeron.directory and client.sequencer.endpoints, as `fencegate up` prints them. */
+    /** Takes an optional connection string. */
     public static void main(String... args) {
-        ClientConfig config = ClientConfig.of(args[0]).withSequencer(args[1]).withGateway("aeron:ipc");
-        try (FencegateClient client = FencegateClient.connect(config)) {
+        try (FencegateClient client = args.length > 0 ? FencegateClient.connect(args[0]) : FencegateClient.connect()) {
             Lease lease = client.acquire("ticks", Duration.ofMinutes(1), Duration.ofSeconds(10));
             try (FencedWriter writer = client.open(lease.grant())) {
                 new ZeroAllocationWriter().write(writer, 100_000);

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class WriteAndReplayTest {
     @Test
     void theJournalHasEveryWrite(EmbeddedFencegate fencegate) throws Exception {
-        var config = fencegate.clientConfig();
-        ZeroAllocationWriter.main(config.aeronDirectoryName(), config.ingressEndpoints());
+        ZeroAllocationWriter.main(fencegate.url());
 
         var count = new AtomicLong();
         AcceptedWrites.readAll(fencegate.journalDirectory(), write -> {

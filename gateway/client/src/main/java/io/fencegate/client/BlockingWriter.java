@@ -40,7 +40,6 @@ final class BlockingWriter {
     private final boolean maySleepInDriver;
 
     private boolean isWriting;
-    private Receipt receiptLast;
 
     BlockingWriter(final GatewayLink gateway, final WriterSession writer, final ClientConfig config) {
         this.gateway = gateway;
@@ -163,50 +162,6 @@ final class BlockingWriter {
         }
     }
 
-    /** Waits only for room. After a failure of this or an earlier batch, which it throws, no write is pending. */
-    void queue(final Batch batch) {
-        pipeline(() -> {
-            checkSession();
-            // A producer that is slower than the gateway never waits for room, and its leases would expire.
-            timer.idle(1);
-            takeReceipts(this::keep);
-            while (window.size() > 0) {
-                if (tryOffer(null, 0, 0, batch) >= 0) {
-                    return;
-                }
-                collect(this::keep);
-            }
-            offer(null, 0, 0, batch);
-        });
-    }
-
-    /** Waits for the queued batches, and returns the receipt of the last accepted one, or null. */
-    Receipt awaitQueued() {
-        pipeline(() -> {
-            while (window.size() > 0) {
-                collect(this::keep);
-            }
-        });
-        return receiptLast;
-    }
-
-    private void pipeline(final Runnable step) {
-        timer.begin(callTimeoutNs);
-        isWriting = true;
-        try {
-            step.run();
-        } catch (final RuntimeException | Error failure) {
-            abandonWrites();
-            throw failure;
-        } finally {
-            isWriting = false;
-        }
-    }
-
-    private void keep(final Receipt receipt) {
-        receiptLast = receipt;
-    }
-
     /** Whether a blocking write is in progress. A listener that runs meanwhile must not offer another one. */
     boolean isWriting() {
         return isWriting;
@@ -223,7 +178,7 @@ final class BlockingWriter {
     }
 
     /** After a pause the open waits until the write is offered, so that the record of its refusal describes the write. */
-    private void checkSession() {
+    void checkSession() {
         if (!gateway.reopenAfterPause(writer)) {
             poll();
         }
@@ -316,7 +271,7 @@ final class BlockingWriter {
         }
     }
 
-    private FencegateException timeOut() {
+    FencegateException timeOut() {
         final Request request = window.request();
         if (!abandonWrites()) {
             return WriterErrors.unsent(request instanceof Trim ? "trim" : "write", writer.grant(), gateway);
@@ -327,7 +282,7 @@ final class BlockingWriter {
     }
 
     /** Empties the window. Returns whether a write was in flight, in which case the writer has stopped. */
-    private boolean abandonWrites() {
+    boolean abandonWrites() {
         boolean isWithdrawn = true;
         while (isWithdrawn) {
             isWithdrawn = writer.withdraw();
@@ -353,7 +308,7 @@ final class BlockingWriter {
         }
     }
 
-    private FencegateException failureOfOldest() {
+    FencegateException failureOfOldest() {
         if (window.request() instanceof Trim) {
             return WriterErrors.failureOfTrim(writer, gateway);
         }

@@ -75,9 +75,24 @@ public final class FencedWriter implements AutoCloseable {
     /** Starts to open the grant's resource. */
     FencedWriter(
             final GatewayLink gateway, final Grant grant, final ClientConfig config, final Supplier<LogCalls> reads) {
+        this(
+                gateway,
+                grant,
+                config,
+                reads,
+                new WriteWindow(config.writer().writesMax(), config.writer().retransmitLength()));
+    }
+
+    /** Starts to open the grant's resource, with a window that was never used. */
+    FencedWriter(
+            final GatewayLink gateway,
+            final Grant grant,
+            final ClientConfig config,
+            final Supplier<LogCalls> reads,
+            final WriteWindow window) {
         final WriterConfig settings = config.writer();
         this.gateway = gateway;
-        this.window = new WriteWindow(settings.writesMax(), settings.retransmitLength());
+        this.window = window;
         this.writer = gateway.open(grant, window, settings.writeTimeoutNs());
         this.grant = grant;
         this.blocking = new BlockingWriter(gateway, writer, config);
@@ -533,31 +548,10 @@ public final class FencedWriter implements AutoCloseable {
         return writer.tail();
     }
 
-    /** Returns the longest record of a batch, in bytes. */
-    int batchPayloadLengthMax() {
-        return gateway.batchPayloadLengthMax();
-    }
-
-    /** Pipelines a batch, such as a snapshot's chunk. Call {@link #awaitQueued()} before any other kind of write. */
-    void queue(final Batch batch) {
-        checkNotClosed();
-        thread.enterAlone();
-        try {
-            blocking.queue(batch);
-        } finally {
-            thread.exit(true);
-        }
-    }
-
-    /** Waits for the batches from {@link #queue}, and returns the receipt of the last accepted record, or null. */
-    Receipt awaitQueued() {
-        checkNotClosed();
-        thread.enterAlone();
-        try {
-            return blocking.awaitQueued();
-        } finally {
-            thread.exit(true);
-        }
+    /** Returns this writer for a log, which then takes its outcomes. */
+    PolledWriter forLog(final BatchPool records, final BatchPool chunks, final long callTimeoutNs) {
+        trims.onForcedTrim();
+        return new PolledWriter(gateway, writer, blocking, records, chunks, callTimeoutNs);
     }
 
     private void checkNotClosed() {

@@ -1,6 +1,10 @@
 package io.fencegate.client;
 
+import io.aeron.CommonContext;
+import io.fencegate.client.connection.ClientSources;
+import io.fencegate.client.connection.ConnectionString;
 import io.fencegate.client.connection.address.HostTracker;
+import io.fencegate.client.connection.engine.loop.ClientSource;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.RefusedException;
@@ -39,6 +43,7 @@ import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.client.session.LinkDelay;
 import io.fencegate.client.session.lease.HeldLease;
 import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Verdict;
@@ -54,9 +59,7 @@ import org.agrona.concurrent.Agent;
  * out of the configuration. For a thread-safe API with background renewal, use {@code FencegateConnection}.
  *
  * <pre>{@code
- * ClientConfig config =
- *         ClientConfig.of(aeronDirectory).withSequencer(endpoints).withGateway("aeron:ipc");
- * try (FencegateClient client = FencegateClient.connect(config)) {
+ * try (FencegateClient client = FencegateClient.connect(url)) {
  *     Lease lease = client.acquire("orders", Duration.ofSeconds(20), Duration.ofSeconds(5));
  *     try (FencedWriter writer = client.open(lease.grant())) {
  *         Receipt receipt = writer.write("hello".getBytes(StandardCharsets.UTF_8));
@@ -77,6 +80,16 @@ import org.agrona.concurrent.Agent;
  * {@link #poll()} regularly to renew leases and keep sessions alive. Blocking calls also poll, and so call listeners.
  */
 public final class FencegateClient implements AutoCloseable {
+    /**
+     * Internal: the ID of a client from {@link #ofStandIns}.
+     *
+     * @hidden
+     */
+    public static final long STAND_IN_CLIENT_ID = 1;
+
+    /** No directory can exist below a device, so a client with this one can never reach a real server. */
+    private static final String NO_DRIVER = "/dev/null/warm-up";
+
     private final ReturnedOffsets returnedOffsets = new ReturnedOffsets();
     private final EarlyReads earlyReads = new EarlyReads();
     private final ClientThread thread = new ClientThread();
@@ -92,6 +105,10 @@ public final class FencegateClient implements AutoCloseable {
     private final LeaseCalls leases;
     private final GatewayLinks gateways;
     private final FetchLinks fetches;
+
+    /** What a client from a connection string closes after itself, such as its media driver; or null. */
+    private AutoCloseable source;
+
     private boolean isClosed;
 
     private FencegateClient(final ClientConfig shared, final RelayLink relay, final HostSource hosts) {
@@ -123,6 +140,49 @@ public final class FencegateClient implements AutoCloseable {
         if (relay != null) {
             leases.link().useRelay(relay);
             relay.watch(() -> leases.link().isMissed() || gateways.isAnyMissed() || fetches.isAnyMissed());
+        }
+    }
+
+    /**
+     * Connects to {@code FENCEGATE_URL} or, if that is not set, to the local {@code fencegate up}.
+     *
+     * @return the client
+     */
+    public static FencegateClient connect() {
+        return connect(ConnectionString.fromEnvironment(System.getenv())
+                .orElseGet(() -> ConnectionString.parse(ConnectionString.LOCAL)));
+    }
+
+    /**
+     * Connects with a connection string, as {@code FencegateConnection} does, and waits for the sequencer to respond. It
+     * uses shared memory for {@code fencegate:local}. If it needs an embedded media driver, it starts one, and closes
+     * that with the client.
+     *
+     * @param url the connection string
+     * @return the client
+     * @throws IllegalArgumentException if the string is invalid
+     * @throws IllegalStateException if a required JVM flag is missing
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond in time
+     * @throws LoginRefusedException if the login is refused
+     */
+    public static FencegateClient connect(final String url) {
+        return connect(ConnectionString.parse(url));
+    }
+
+    private static FencegateClient connect(final ConnectionString url) {
+        JvmFlags.check();
+        final ClientSource source = ClientSources.of(
+                url,
+                url.isLocal()
+                        || url.proxies().isPresent()
+                        || url.sequencerEndpoints().isPresent());
+        try {
+            final FencegateClient client = source.connect();
+            client.source = source;
+            return client;
+        } catch (final RuntimeException | Error failure) {
+            CloseHelper.quietClose(source);
+            throw failure;
         }
     }
 
@@ -215,6 +275,25 @@ public final class FencegateClient implements AutoCloseable {
                 HostSource.NONE);
     }
 
+    /**
+     * Internal: creates a client for a warm-up, which has no media driver, and whose servers are stand-ins in memory.
+     *
+     * @param writer the settings of its writers
+     * @return the client
+     * @hidden
+     */
+    public static FencegateClient ofStandIns(final WriterConfig writer) {
+        final ClientConfig config = ClientConfig.of(NO_DRIVER)
+                .withClientId(STAND_IN_CLIENT_ID)
+                .withWriter(writer)
+                .withGateway(CommonContext.IPC_CHANNEL)
+                .withSequencer("0=localhost:1");
+        final FencegateClient client = connectLazily(config, HostSource.NONE);
+        client.leases.link().useStandIn();
+        client.gatewayLinks().forEach(GatewayLink::useStandIn);
+        return client;
+    }
+
     private CallTimer timer(final IntSupplier otherWork) {
         return new CallTimer(betweenPolls(otherWork), config.idleStrategies().get());
     }
@@ -228,7 +307,7 @@ public final class FencegateClient implements AutoCloseable {
 
     private void onRenewed(final Grant renewed) {
         if (gateways != null) {
-            gateways.of(renewed.resource()).writers().onRenewed(renewed);
+            gateways.onRenewed(renewed);
         }
     }
 
@@ -321,7 +400,7 @@ public final class FencegateClient implements AutoCloseable {
      * @throws IllegalStateException if 1,024 leases are being kept
      */
     public LeaseKeeper keep(final Lease lease, final LeaseListener listener) {
-        return leases().keep(lease, listener);
+        return leases().keep(lease, Objects.requireNonNull(listener, "listener"));
     }
 
     /**
@@ -522,6 +601,17 @@ public final class FencegateClient implements AutoCloseable {
         }
     }
 
+    /** Starts to open for a log, which reads after the open whatever the application has read before. */
+    FencedWriter openForLog(final Grant grant, final WriteWindow window) {
+        final boolean isOutermost = thread.enter();
+        try {
+            earlyReads.forget(grant.resource());
+            return new FencedWriter(gatewayLink(grant.resource()), grant, config, this::logCalls, window);
+        } finally {
+            thread.exit(isOutermost);
+        }
+    }
+
     /**
      * Reads the last accepted record of a resource, which is never a chunk of a snapshot. Reads are linearizable with writes.
      *
@@ -623,7 +713,9 @@ public final class FencegateClient implements AutoCloseable {
      * @throws IllegalArgumentException if the name is invalid
      */
     public PolledLog log(final String resource, final LogState state) {
-        return new PolledLog(logCalls(), resource, state);
+        final LogCalls calls = logCalls();
+        return new PolledLog(
+                this, resource, state, (request, isFollowing) -> new PolledFeed(calls, request), new LogWarmUp());
     }
 
     /**
@@ -650,6 +742,18 @@ public final class FencegateClient implements AutoCloseable {
      */
     public List<ResourceInfo> list(final String prefix, final String after, final int limit) {
         return logCalls().list(new PendingList(prefix, after, limit));
+    }
+
+    ClientConfig config() {
+        return config;
+    }
+
+    ClientThread thread() {
+        return thread;
+    }
+
+    boolean isOpen() {
+        return !isClosed;
     }
 
     ReturnedOffsets returnedOffsets() {
@@ -831,7 +935,7 @@ public final class FencegateClient implements AutoCloseable {
         final boolean wasInterrupted = Thread.interrupted();
         try {
             isClosed = true;
-            CloseHelper.quietCloseAll(fetches, gateways, leases, link, relay, ownHosts);
+            CloseHelper.quietCloseAll(fetches, gateways, leases, link, relay, ownHosts, source);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

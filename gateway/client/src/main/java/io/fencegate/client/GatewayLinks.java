@@ -6,6 +6,7 @@ import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.relay.RelayLink;
+import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Partition;
 import java.util.Arrays;
 import java.util.Collections;
@@ -60,6 +61,13 @@ final class GatewayLinks implements AutoCloseable {
 
     GatewayLink of(final String resource) {
         return links[indexOf(resource)];
+    }
+
+    /** Asks every partition, because hashing the name would allocate. */
+    void onRenewed(final Grant grant) {
+        for (final GatewayLink link : links) {
+            link.writers().onRenewed(grant);
+        }
     }
 
     List<GatewayLink> all() {

@@ -145,8 +145,7 @@ public final class LogReader implements AutoCloseable {
 
     /** {@return whether every record was delivered; always false for a follow, and after a failure} */
     public boolean isDone() {
-        final FetchCursor cursor = request.cursor();
-        return cursor.isEnded() && cursor.failure() == null && !cursor.records().hasNext();
+        return request.cursor().isComplete();
     }
 
     /** {@return whether the gateway has accepted the offset, and is still connected} */

@@ -5,8 +5,11 @@ import io.fencegate.client.fetch.FetchLink;
 import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.client.takeover.RecordFeed;
 
-/** A cursor on a polling client's link. Used on the client's thread. */
+/** A cursor on a polling client's link. It allocates only while its queues grow. Used on the client's thread. */
 final class PolledFeed implements RecordFeed {
+    /** Not the cursor's own queue, whose records move when the consumer polls the client. */
+    private final RecordQueue taken = new RecordQueue();
+
     private final LogCalls calls;
     private final CursorRequest request;
     private final FetchLink link;
@@ -14,6 +17,7 @@ final class PolledFeed implements RecordFeed {
     PolledFeed(final LogCalls calls, final CursorRequest request) {
         this.calls = calls;
         this.request = request;
+        request.cursor().records().keepCapacity();
         link = calls.start(request);
     }
 
@@ -36,10 +40,21 @@ final class PolledFeed implements RecordFeed {
             } else {
                 link.poll();
             }
-            return request.takeReady();
+            request.checkFailure();
+            if (!request.cursor().records().hasNext()) {
+                return null;
+            }
+            request.cursor().records().moveReadyTo(taken);
+            request.onConsumed();
+            return taken;
         } finally {
             calls.thread().exit(true);
         }
+    }
+
+    @Override
+    public boolean isComplete() {
+        return request.cursor().isComplete();
     }
 
     @Override

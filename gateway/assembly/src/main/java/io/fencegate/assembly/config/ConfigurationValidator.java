@@ -79,7 +79,7 @@ public final class ConfigurationValidator {
             conflicts.add(describe(configuration, Settings.JOURNAL_DURABILITY) + " does not apply to "
                     + describe(configuration, Settings.CLUSTER_MEMBERS)
                     + ", whose hosts replicate and sync every write; remove journal.durability."
-                    + " For a gateway that is not replicated, run fencegate up");
+                    + " For a gateway that is not replicated, see docs/operate/low-latency.md");
         } else if (!Settings.isReplicated(configuration)) {
             conflicts.add("gateway.members is set, but " + describe(configuration, Settings.JOURNAL_DURABILITY)
                     + "; set journal.durability=replicated, or remove gateway.members");

@@ -1,6 +1,5 @@
 package io.fencegate.client.connection;
 
-import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LastRecord;
 import io.fencegate.client.connection.engine.acquire.CommandListener;
@@ -47,7 +46,6 @@ import java.util.function.Consumer;
  * {@code --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED}.
  */
 public final class FencegateConnection implements AutoCloseable {
-    private static final Duration TIMEOUT_DEFAULT = Duration.ofNanos(ClientConfig.CALL_TIMEOUT_DEFAULT_NS);
     private static final Duration TTL_DEFAULT = Duration.ofSeconds(30);
     private static final Duration TTL_MIN = Duration.ofMillis(ConnectionString.TTL_MIN_MS);
     private static final Duration TTL_MAX = Duration.ofHours(24);
@@ -84,10 +82,8 @@ public final class FencegateConnection implements AutoCloseable {
     private static FencegateConnection open(
             final ConnectionString url, final LockService service, final Consumer<ClientLoop> start) {
         JvmFlags.check();
-        final Duration timeout = Objects.requireNonNull(url, "url").timeout().orElse(TIMEOUT_DEFAULT);
-        final ClientSource source = url.proxies().isPresent()
-                ? new ProxyConnector(url, timeout, service == null)
-                : new Connector(url, timeout, service == null);
+        final Duration timeout = ClientSources.timeoutOf(Objects.requireNonNull(url, "url"));
+        final ClientSource source = ClientSources.of(url, service == null);
         final FencegateConnection connection = new FencegateConnection(
                 new ClientLoop(source, timeout),
                 service == null ? Tenures.ofSequencer() : Tenures.ofService(service),

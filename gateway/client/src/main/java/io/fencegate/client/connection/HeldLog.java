@@ -2,12 +2,18 @@ package io.fencegate.client.connection;
 
 import io.fencegate.client.Receipt;
 import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.session.writer.Batch;
+import io.fencegate.client.session.writer.Request;
 import io.fencegate.client.session.writer.ResourceTail;
+import io.fencegate.client.session.writer.Trim;
 import io.fencegate.client.takeover.LogRecords;
 import io.fencegate.client.takeover.LogReplica;
 import io.fencegate.client.takeover.LogWriter;
+import io.fencegate.codecs.RecordFlags;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -36,7 +42,7 @@ public final class HeldLog implements AutoCloseable {
      * @param records 1 to 1,000 records of at most 1 MiB in total
      * @return the offset of the first one
      * @throws LockLostException if the lock is lost; nothing was written
-     * @throws io.fencegate.client.error.RefusedException if the batch is too large or the disk is full; nothing was
+     * @throws RefusedException if the batch is too large or the disk is full; nothing was
      *     written, and the tenure goes on. A full disk also trims the records before the newest snapshot.
      * @throws io.fencegate.client.error.NotReachableException on a timeout; the outcome may be unknown
      * @throws io.fencegate.client.error.InDoubtException if the response was lost and the lock was then fenced
@@ -145,9 +151,15 @@ public final class HeldLog implements AutoCloseable {
         return writer;
     }
 
-    /** Writes under the lock. */
+    /** Writes under the lock. A log of this API always waits, and so only chunks are pipelined. */
     private final class Writer implements LogWriter {
-        private CompletableFuture<Receipt> lastChunk;
+        private final Queue<CompletableFuture<Receipt>> chunks = new ArrayDeque<>();
+        private Listener listener;
+
+        @Override
+        public void reportTo(final Listener tenure) {
+            listener = tenure;
+        }
 
         @Override
         public long token() {
@@ -160,37 +172,58 @@ public final class HeldLog implements AutoCloseable {
         }
 
         @Override
-        public Written append(final long offset, final List<byte[]> payloads) {
-            return written(lock.tenure().writes().write(Batch.of(payloads).ifNext(offset)));
-        }
-
-        @Override
-        public void trim(final long before) {
-            lock.forceTrim(before);
-        }
-
-        @Override
         public int chunkLengthMax() {
             return lock.tenure().writes().batchPayloadLengthMax();
         }
 
         @Override
-        public void writeChunk(final Batch chunk) {
-            lastChunk = lock.tenure().writes().writeAsync(chunk);
+        public boolean offer(final Request request, final boolean waits) {
+            if (!(request instanceof Batch batch)) {
+                lock.forceTrim(((Trim) request).before());
+            } else if (batch.flags() == RecordFlags.NONE) {
+                final Receipt last = lock.tenure().writes().write(batch);
+                listener.onRecords(batch, last.offset(), last.generation(), last.position());
+            } else {
+                offerChunk(batch);
+            }
+            return true;
+        }
+
+        private void offerChunk(final Batch chunk) {
+            try {
+                chunks.add(lock.tenure().writes().writeAsync(chunk));
+            } catch (final RuntimeException failure) {
+                try {
+                    settle(true);
+                } catch (final RefusedException ignored) {
+                    // The chunks after a refused one are refused too.
+                }
+                throw failure;
+            }
         }
 
         @Override
-        public void flushChunks() {
-            lock.flush();
+        public boolean settle(final boolean waits) {
+            if (chunks.isEmpty()) {
+                return true;
+            }
+            try {
+                lock.flush();
+                return true;
+            } finally {
+                reportChunks();
+            }
         }
 
-        @Override
-        public Written lastChunk() {
-            return written(lastChunk.join());
-        }
-
-        private static Written written(final Receipt receipt) {
-            return new Written(receipt.offset(), receipt.generation(), receipt.position());
+        private void reportChunks() {
+            for (final CompletableFuture<Receipt> chunk : chunks) {
+                if (!chunk.isDone() || chunk.isCompletedExceptionally()) {
+                    break;
+                }
+                final Receipt receipt = chunk.join();
+                listener.onChunk(receipt.offset(), receipt.generation(), receipt.position());
+            }
+            chunks.clear();
         }
     }
 }

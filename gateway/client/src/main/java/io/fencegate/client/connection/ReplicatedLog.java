@@ -8,6 +8,7 @@ import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.link.OutOfMemory;
 import io.fencegate.client.log.LogState;
 import io.fencegate.client.takeover.LogReplica;
+import io.fencegate.client.takeover.LogTenure;
 import io.fencegate.client.takeover.RecordFeed;
 import io.fencegate.codecs.text.NameText;
 import java.time.Duration;
@@ -45,9 +46,6 @@ import org.agrona.LangUtil;
  * <p>Thread-safe.
  */
 public final class ReplicatedLog implements AutoCloseable {
-    /** How long a take-over may catch up while it has the lock. It doubles with each attempt of one call. */
-    private static final long CATCH_UP_LIMIT_NS = TimeUnit.SECONDS.toNanos(2);
-
     /** Guards the replica and the state. Fair, so that a standby that is catching up lets other calls in. */
     private final ReentrantLock stateLock = new ReentrantLock(true);
 
@@ -82,7 +80,7 @@ public final class ReplicatedLog implements AutoCloseable {
     private void applyArrived() {
         update(() -> {
             try {
-                replica.poll();
+                replica.poll(true);
             } catch (final RuntimeException failure) {
                 replica.stop(failure);
             } catch (final Error failure) {
@@ -133,7 +131,7 @@ public final class ReplicatedLog implements AutoCloseable {
             final Supplier<CompletableFuture<T>> start, final Function<T, Optional<HeldLock>> lockOf)
             throws InterruptedException {
         try {
-            for (long limitNs = CATCH_UP_LIMIT_NS; ; limitNs *= 2) {
+            for (long limitNs = LogTenure.CATCH_UP_LIMIT_NS; ; limitNs *= 2) {
                 checkNotEnded();
                 if (isBehind) {
                     updateInterruptibly(this::catchUpBeforeQueueing);

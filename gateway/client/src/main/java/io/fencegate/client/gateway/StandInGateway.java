@@ -5,6 +5,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.fencegate.codecs.WireTemplates;
 import io.fencegate.codecs.packed.AppendRecords;
+import io.fencegate.codecs.wire.AppendDecoder;
 import io.fencegate.codecs.wire.HelloDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
@@ -12,6 +13,8 @@ import io.fencegate.codecs.wire.OpenAndWriteDecoder;
 import io.fencegate.codecs.wire.OpenDecoder;
 import io.fencegate.codecs.wire.OpenedAndWrittenEncoder;
 import io.fencegate.codecs.wire.OpenedWithOffsetsEncoder;
+import io.fencegate.codecs.wire.TrimDecoder;
+import io.fencegate.codecs.wire.TrimmedEncoder;
 import io.fencegate.codecs.wire.WelcomeEncoder;
 import io.fencegate.codecs.wire.WriteAcceptedEncoder;
 import io.fencegate.codecs.wire.WriteDecoder;
@@ -23,7 +26,7 @@ import java.util.Queue;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Acknowledges every open and write, in memory, for the client's warm-up. Used on the client's thread. */
+/** Acknowledges every open, write and trim, in memory, for the client's warm-up. Used on the client's thread. */
 final class StandInGateway implements SessionChannel, RequestStream {
     private static final int REQUEST_LENGTH_MAX = 1024;
     private static final int RESPONSE_LENGTH_MAX = 128;
@@ -49,6 +52,8 @@ final class StandInGateway implements SessionChannel, RequestStream {
             case WireTemplates.HELLO -> welcome(response);
             case WireTemplates.OPEN -> opened(response);
             case WireTemplates.WRITE -> accepted(response);
+            case WireTemplates.APPEND -> appended(response);
+            case WireTemplates.TRIM -> trimmed(response);
             case WireTemplates.OPEN_AND_WRITE -> openedAndWritten(response);
             default -> 0;
         };
@@ -79,10 +84,29 @@ final class StandInGateway implements SessionChannel, RequestStream {
 
     private int accepted(final UnsafeBuffer response) {
         final WriteDecoder write = new WriteDecoder().wrapAndApplyHeader(request, START, requestHeader);
+        return accepted(response, write.token(), write.sequence());
+    }
+
+    /** The warm-up's batches have one part. */
+    private int appended(final UnsafeBuffer response) {
+        final AppendDecoder append = new AppendDecoder().wrapAndApplyHeader(request, START, requestHeader);
+        return accepted(response, append.token(), append.sequence() + append.count() - 1);
+    }
+
+    private int accepted(final UnsafeBuffer response, final long token, final long sequence) {
         return new WriteAcceptedEncoder()
                 .wrapAndApplyHeader(response, 0, header)
-                .token(write.token())
-                .sequence(write.sequence())
+                .token(token)
+                .sequence(sequence)
+                .verdict((short) Verdict.ACCEPTED.code())
+                .limit();
+    }
+
+    private int trimmed(final UnsafeBuffer response) {
+        final TrimDecoder trim = new TrimDecoder().wrapAndApplyHeader(request, START, requestHeader);
+        return new TrimmedEncoder()
+                .wrapAndApplyHeader(response, 0, header)
+                .correlationId(trim.correlationId())
                 .verdict((short) Verdict.ACCEPTED.code())
                 .limit();
     }

@@ -121,6 +121,21 @@ public final class LeaseCalls implements AutoCloseable {
         }
     }
 
+    /**
+     * Internal: cancels an acquire whose result nobody has taken, and releases what it is granted.
+     *
+     * @param pending the acquire
+     * @hidden
+     */
+    public void abandon(final PendingLease pending) {
+        final boolean isOutermost = handles.thread().enter();
+        try {
+            pending.abandon();
+        } finally {
+            handles.thread().exit(isOutermost);
+        }
+    }
+
     private PendingLease startAcquire(final String resource, final long ttlMs, final long waitMs) {
         handles.checkRoom(PendingLease.class, LeaseHandles.PENDING_MAX);
         handles.engine().session().checkRoom(resource);

@@ -27,6 +27,8 @@ import io.fencegate.client.session.lease.LeaseLoss;
 public final class LeaseKeeper implements LeaseTask, AutoCloseable {
     private final LeaseHandles handles;
     private final LeaseMachine machine;
+
+    /** Null for a keeper of the library, which polls it. */
     private final LeaseListener listener;
 
     /** Whether the listener implements {@link LeaseListener#onRenewed}, whose argument has to be allocated. */
@@ -128,7 +130,7 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
 
         @Override
         public void onKeeperEvent(final KeeperNews event) {
-            if (event == KeeperNews.RENEWED && !reportsRenewals) {
+            if (listener == null || event == KeeperNews.RENEWED && !reportsRenewals) {
                 return;
             }
             handles.callListener(() -> {

@@ -41,7 +41,6 @@ final class LeaseWaits {
 
     /** Waits for a lease. After an interrupt it waits briefly for the outcome, since the client may not be polled again. */
     Lease acquire(final PendingLease pending) {
-        final long tokenHighestBefore = handles.abandoned().tokenHighest();
         final long graceNs =
                 Math.min(INTERRUPT_GRACE_MAX_NS, handles.engine().times().attemptTimeoutNs() / 2);
         boolean isDelivered = false;
@@ -54,7 +53,7 @@ final class LeaseWaits {
             }
         } finally {
             if (!isDelivered) {
-                pending.abandon(tokenHighestBefore);
+                pending.abandon();
             }
         }
         if (isDelivered) {

@@ -12,6 +12,7 @@ import io.fencegate.client.session.engine.LeaseMachine;
 public final class PendingLease implements LeaseTask {
     private final LeaseHandles handles;
     private final LeaseMachine machine;
+    private final long tokenHighestBefore;
     private FencegateException unreachable;
     private boolean isAbandoned;
     private boolean isShared;
@@ -19,6 +20,7 @@ public final class PendingLease implements LeaseTask {
     PendingLease(final LeaseHandles handles, final String resource, final long ttlMs, final long waitMs) {
         this.handles = handles;
         this.machine = new LeaseMachine(handles.engine(), resource, this::onProgress);
+        this.tokenHighestBefore = handles.abandoned().tokenHighest();
         this.isShared = handles.onAcquire(resource);
         machine.acquire(ttlMs, waitMs, System.nanoTime());
     }
@@ -110,7 +112,7 @@ public final class PendingLease implements LeaseTask {
     }
 
     /** Cancels an acquire whose result no caller will receive. */
-    void abandon(final long tokenHighestBefore) {
+    void abandon() {
         isAbandoned = true;
         machine.abandon();
         // Nobody may poll this client for a while.

@@ -5,8 +5,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Objects;
 
-/** Passes every call to another state, for a subclass that changes one of them. */
-abstract class ForwardingState implements LogState {
+/** Passes every call to another state, which gets each record in the form that it takes. A subclass changes one call. */
+class ForwardingState implements BufferState {
     private final LogState target;
 
     ForwardingState(final LogState target) {
@@ -16,6 +16,15 @@ abstract class ForwardingState implements LogState {
     @Override
     public void apply(final LogRecord record) {
         target.apply(record);
+    }
+
+    @Override
+    public void applyView(final LogRecordView record) {
+        if (target instanceof BufferState buffered) {
+            buffered.applyView(record);
+        } else {
+            target.apply(record.copy());
+        }
     }
 
     @Override

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * {@link #load}, and be deterministic: the same records give the same state in every process.
  *
  * <p>The log makes one call at a time, possibly on different threads, and each call happens-before the next. The
- * methods must not use the log.
+ * methods must not use the log. To apply records without a copy of each, implement {@link BufferState}.
  */
 public interface LogState {
     /**

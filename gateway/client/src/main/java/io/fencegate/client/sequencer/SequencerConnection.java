@@ -231,7 +231,7 @@ public final class SequencerConnection implements SequencerChannel, CommandSink,
             drop(nowNs);
             return 1;
         }
-        int workCount = cluster.pollEgress();
+        int workCount = egress.pollEgress(cluster);
         if (isOfferLost || cluster.isClosed() || cluster.context().aeron().isClosed()) {
             drop(nowNs);
             return workCount + 1;

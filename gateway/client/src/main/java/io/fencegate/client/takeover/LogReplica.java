@@ -1,69 +1,54 @@
 package io.fencegate.client.takeover;
 
 import io.fencegate.client.error.FencegateException;
-import io.fencegate.client.error.HistoryChangedException;
 import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
-import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StateFailedException;
-import io.fencegate.client.error.WriteUnansweredException;
-import io.fencegate.client.fetch.CursorRequest;
-import io.fencegate.client.log.LogRecord;
+import io.fencegate.client.log.BufferState;
+import io.fencegate.client.log.LogRecordView;
 import io.fencegate.client.log.LogState;
 import io.fencegate.client.session.reader.FetchCursor;
 import io.fencegate.client.session.reader.LogPosition;
+import io.fencegate.client.session.reader.ReadMark;
 import io.fencegate.client.session.reader.RecordQueue;
-import io.fencegate.client.session.writer.ResourceTail;
+import io.fencegate.client.session.writer.Batch;
 import io.fencegate.codecs.FetchModes;
 import io.fencegate.codecs.RecordFlags;
-import io.fencegate.core.grant.Verdict;
+import io.fencegate.codecs.packed.AppendRecords;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.OptionalLong;
 import org.agrona.CloseHelper;
-import org.agrona.LangUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.ArrayUtil;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Keeps a {@link LogState} equal to the result of a resource's records before one position. As a standby it follows
- * the resource. As the holder it applies its own records once they are acknowledged. A write with an unknown outcome
- * ends the tenure, and following then shows the outcome.
+ * the resource. As the holder it has a {@link LogTenure}, and applies its own records once they are acknowledged.
  *
- * <p>Not thread-safe, except for {@link #cancel}. Both APIs run it.
+ * <p>Both APIs run it. Its work advances in steps, which either wait for the gateway or return at once. Applying records
+ * does not allocate. Not thread-safe, except for {@link #cancel}.
  */
 public final class LogReplica {
-    /** The position while records are applied, so that an error in the middle leaves no state that passes for whole. */
+    /** The position after an error in the middle of a batch, so that no such state passes for whole. */
     private static final LogPosition INCOMPLETE = LogPosition.at(FetchModes.OFFSET_FIRST);
 
-    /** As the limit of a trim: everything before the new snapshot. */
-    private static final long ALL = Long.MAX_VALUE;
-
-    /** The result of taking records from a feed. */
-    private enum Step {
-        NO_RECORDS,
-        APPLIED,
-        /** The replica has looked for a snapshot, and needs a new feed from its position. */
-        FEED_OUTDATED
-    }
-
-    private final String resource;
-    private final LogState state;
-    private final LogSource source;
-    private final SnapshotLoader loader;
-    private final SnapshotTracker snapshots = new SnapshotTracker();
+    private static final DirectBuffer NO_BYTES = new UnsafeBuffer(ArrayUtil.EMPTY_BYTE_ARRAY);
 
     /** Has a negative offset while the state is incomplete, so that a snapshot must replace it. */
-    private LogPosition position = LogPosition.at(0);
+    private final ReadMark position = new ReadMark();
 
-    /** The newest complete snapshot before the position, which is where the next one trims. */
-    private long snapshotNewest = SnapshotTracker.NONE;
-
-    /** The offset after that snapshot, or after the mark at the start of the log. */
-    private long snapshotEnd;
-
+    private final LogRecordView view = new LogRecordView();
+    private final AppendRecords ownRecords = new AppendRecords();
+    private final SnapshotBuffer snapshotBuffer = new SnapshotBuffer();
+    private final String resource;
+    private final BufferState state;
+    private final Feeds feeds;
+    private final SnapshotLoader loader;
+    private final KnownSnapshots snapshots;
     private long snapshotLoaded = SnapshotTracker.NONE;
 
     /**
@@ -72,40 +57,37 @@ public final class LogReplica {
      */
     private long offsetAtStart = -1;
 
-    /** Whether the resource is known to have a chunk, by which a {@link TrimCheck} recognises a log. */
-    private boolean hasChunk;
+    /** The resource's first offset at the end of the last catch-up. */
+    private long offsetFirst;
 
-    /** Whether the state has rejected a snapshot, which the next take-over has to supersede. */
-    private boolean isRepairDue;
+    /** Where the load in progress began its search. */
+    private LogPosition loadStart;
 
-    /** The highest offset before which this tenure has trimmed. */
-    private long offsetTrimmed;
-
-    /** Whether the gateway has refused a write for lack of space, and has accepted no append since. */
-    private boolean isDiskShort;
+    /** Whether records before that are missing. Otherwise the state may do without a snapshot. */
+    private boolean isLoadRequired;
 
     private RecordFeed following;
-    private LogWriter writer;
+    private RecordFeed remaining;
+    private LogTenure tenure;
     private RuntimeException failure;
+    private boolean isCatchingUp;
     private boolean isInState;
     private volatile boolean isCancelled;
 
     public LogReplica(final String resource, final LogState state, final LogSource source) {
         this.resource = resource;
-        this.state = state;
-        this.source = source;
-        loader = new SnapshotLoader(resource, state, source, this::take);
+        this.state = BufferState.of(state);
+        feeds = new Feeds(resource, source, this::checkNotStopped);
+        loader = new SnapshotLoader(resource, state, feeds, snapshotBuffer, this::load);
+        snapshots = new KnownSnapshots(state);
     }
 
-    /** Follows from the current position, unless there is a writer or the replica has stopped. */
+    /** Follows from the current position, unless that is about to change, or the replica has stopped. */
     public void follow() {
-        if (following == null && writer == null && failure == null && !isCancelled) {
-            following = start(position, true);
+        final boolean isBusy = tenure != null || isCatchingUp || isInState || loader.isActive();
+        if (following == null && !isBusy && failure == null && !isCancelled) {
+            following = feeds.follow(position.toPosition());
         }
-    }
-
-    private RecordFeed start(final LogPosition from, final boolean isFollowing) {
-        return source.start(new CursorRequest(resource, from, isFollowing, FetchCursor.Snapshots.LOAD), isFollowing);
     }
 
     private void stopFollowing() {
@@ -114,29 +96,36 @@ public final class LogReplica {
         CloseHelper.close(stopped);
     }
 
-    private void restartFollowing() {
-        stopFollowing();
-        follow();
-    }
-
     /**
-     * Applies what a standby has received, and returns the work count. It blocks only to find and load a snapshot.
-     * After an error such as a full heap, the next call follows again from what was applied.
+     * Applies what a standby has received, and returns the work count. After an error such as a full heap, the next call
+     * follows again from what was applied.
+     *
+     * @param waitsForLoad whether it blocks to find and load a snapshot, which then needs no memory
      */
-    public int poll() {
+    public int poll(final boolean waitsForLoad) {
         checkUsable();
+        if (tenure != null || isCatchingUp) {
+            return 0;
+        }
         follow();
+        final int before = workCount();
         try {
-            loader.beginCall();
-            final Step step = following == null ? Step.NO_RECORDS : advance(following, false);
-            if (step == Step.NO_RECORDS) {
-                return 0;
+            if (!loader.isActive()) {
+                loader.beginCall();
+                // Another thread may have cancelled the replica.
+                if (following != null) {
+                    applyNext(following, false);
+                }
             }
-            if (step == Step.FEED_OUTDATED) {
-                restartFollowing();
+            if (loader.isActive() && advanceLoad(waitsForLoad)) {
+                follow();
+                return 1;
             }
+            return workCount() - before;
         } catch (final NotReachableException duringLoad) {
-            restartFollowing();
+            stopFollowing();
+            follow();
+            return 1;
         } catch (final FencegateException fatal) {
             throw stop(fatal);
         } catch (final RuntimeException | Error thrown) {
@@ -144,402 +133,305 @@ public final class LogReplica {
             stopFollowing();
             throw thrown;
         }
-        return 1;
     }
 
-    /** Applies every record that was acknowledged before the call, and returns the resource's first offset. */
-    public long catchUp() {
+    /** Applies every record that was acknowledged before the call, after the pending writes of a tenure. */
+    public void catchUp() {
         checkUsable();
-        final LogPosition before = position;
-        loader.beginCall();
+        if (tenure != null) {
+            tenure.await();
+        }
+        endCatchUp();
+        advanceCatchUp(true);
+    }
+
+    /** Starts or continues a {@link #catchUp} of a standby without waiting, and returns whether it is complete. */
+    public boolean pollCatchUp() {
+        return advanceCatchUp(false);
+    }
+
+    boolean advanceCatchUp(final boolean waits) {
+        checkUsable();
+        if (!isCatchingUp) {
+            isCatchingUp = true;
+            loader.beginCall();
+        }
+        boolean isWaiting = false;
         try {
-            while (true) {
-                try (RecordFeed feed = start(position, false)) {
-                    Step step;
-                    do {
-                        step = advance(feed, true);
-                    } while (step == Step.APPLIED);
-                    if (step == Step.NO_RECORDS) {
-                        offsetAtStart = 0;
-                        return feed.offsetFirst();
-                    }
+            do {
+                if (readRemaining(waits)) {
+                    return true;
                 }
-            }
+            } while (waits);
+            isWaiting = true;
+            return false;
         } catch (final NotReachableException | LoginRefusedException notConnected) {
             throw notConnected;
         } catch (final FencegateException fatal) {
             throw stop(fatal);
         } finally {
-            if (position != before) {
-                stopFollowing();
+            if (!isWaiting) {
+                endCatchUp();
+                follow();
             }
-            follow();
         }
     }
 
-    private RecordQueue take(final RecordFeed feed) {
-        checkNotStopped();
-        return feed.take();
+    /** Returns whether the state is complete. */
+    private boolean readRemaining(final boolean waits) {
+        if (loader.isActive()) {
+            closeRemaining();
+            advanceLoad(waits);
+            return false;
+        }
+        if (remaining == null) {
+            remaining = feeds.read(position.toPosition(), FetchCursor.Snapshots.LOAD);
+        }
+        final RecordFeed feed = remaining;
+        if (applyNext(feed, waits) || !feed.isComplete()) {
+            return false;
+        }
+        offsetAtStart = 0;
+        offsetFirst = feed.offsetFirst();
+        return true;
     }
 
-    private Step advance(final RecordFeed feed, final boolean waits) {
+    /** Abandons the catch-up that is in progress, if any. */
+    public void endCatchUp() {
+        isCatchingUp = false;
+        closeRemaining();
+    }
+
+    private void closeRemaining() {
+        final RecordFeed closed = remaining;
+        remaining = null;
+        CloseHelper.close(closed);
+    }
+
+    /** Applies a feed's next records, or starts a load. Returns false if there are none. */
+    private boolean applyNext(final RecordFeed feed, final boolean waits) {
         final RecordQueue records;
         try {
-            records = waits ? take(feed) : feed.poll();
+            records = feeds.take(feed, waits);
         } catch (final HistoryTrimmedException noSnapshotAtFirst) {
-            return loadNewest(noSnapshotAtFirst.firstOffset(), position, true);
+            startLoad(noSnapshotAtFirst.firstOffset(), position.toPosition(), true);
+            return true;
         }
         if (records == null) {
-            return Step.NO_RECORDS;
+            return false;
         }
         if (offsetAtStart < 0) {
             offsetAtStart = feed.offsetNext();
         }
-        position = INCOMPLETE;
-        while (records.next()) {
-            if (records.has(RecordQueue.LOAD)) {
-                position = SnapshotLoader.at(FetchModes.OFFSET_FIRST, records.positionAfter());
-                return loadNewest(records.offset(), position, true);
-            } else if (!records.has(RecordFlags.CHUNK)) {
-                apply(LogRecords.copyOf(records, 0));
-            } else {
-                onChunk(records);
-                if (records.offset() > 0 && records.offset() < offsetAtStart && records.isLastOfBatch()) {
-                    position = records.positionAfter();
-                    return loadNewest(records.offset(), position, false);
-                }
-            }
+        if (feed != following) {
+            stopFollowing();
         }
-        position = records.positionAfter();
-        return Step.APPLIED;
+        while (!loader.isActive() && records.next()) {
+            onRecord(records);
+        }
+        return true;
     }
 
-    /** After a faulty snapshot, the later ones of other holders may be as faulty. */
-    private void onChunk(final RecordQueue chunk) {
-        onMark(chunk.offset());
-        final long completed = snapshots.onRecord(chunk);
-        if (completed != SnapshotTracker.NONE) {
-            isRepairDue |= !state.acceptsSnapshot(completed);
-            if (!isRepairDue) {
-                onSnapshot(completed, chunk.offset() + 1);
-            }
+    private void onRecord(final RecordQueue record) {
+        if (record.has(RecordQueue.LOAD)) {
+            startLoad(record.offset(), record.positionAfter(), true);
+            return;
         }
-    }
-
-    private void onMark(final long chunkOffset) {
-        hasChunk = true;
-        if (chunkOffset == 0) {
-            snapshotEnd = 1;
+        final boolean isChunk = record.has(RecordFlags.CHUNK);
+        final boolean isLast = record.isLastOfBatch();
+        if (isChunk) {
+            snapshots.onChunkRead(record);
+        } else {
+            apply(view.wrap(
+                    record.offset(),
+                    record.token(),
+                    isLast,
+                    record.buffer(),
+                    record.payloadOffset(),
+                    record.payloadLength()));
+        }
+        if (isLast) {
+            position.set(record.markAfter());
+        }
+        if (isChunk && isLast && record.offset() > 0 && record.offset() < offsetAtStart) {
+            startLoad(record.offset(), position.toPosition(), false);
         }
     }
 
-    private void onSnapshot(final long offset, final long end) {
-        hasChunk = true;
-        snapshotNewest = offset;
-        snapshotEnd = end;
-        isRepairDue = false;
+    /** Applies an acknowledged batch, which starts at the position. */
+    void applyOwn(final Batch batch, final long token) {
+        final long end = position.offset() + batch.count();
+        ownRecords.wrap(batch.packed(), 0, batch.packedLength());
+        for (long offset = position.offset(); ownRecords.next(); offset++) {
+            final int index = ownRecords.payloadOffset();
+            apply(view.wrap(offset, token, offset + 1 == end, batch.packed(), index, ownRecords.payloadLength()));
+        }
+        // An idle log must not keep its last batch in memory.
+        ownRecords.wrap(NO_BYTES, 0, 0);
     }
 
-    private void apply(final LogRecord record) {
+    private void apply(final LogRecordView record) {
+        final long offset = record.offset();
         isInState = true;
         try {
-            state.apply(record);
+            state.applyView(record);
         } catch (final Throwable thrown) {
-            throw stop(new StateFailedException(resource, record.offset(), thrown));
+            position.set(INCOMPLETE);
+            throw stop(new StateFailedException(resource, offset, thrown));
         } finally {
             isInState = false;
+            record.wrap(0, 0, true, NO_BYTES, 0, 0);
         }
     }
 
-    /** A snapshot is required if records before {@code from} are missing. Otherwise the state may do without. */
-    private Step loadNewest(final long from, final LogPosition known, final boolean isRequired) {
-        final SnapshotLoader.Loaded loaded = loader.loadNewest(from, known, (offset, input) -> {
-            position = SnapshotLoader.at(FetchModes.OFFSET_FIRST, known);
-            load(offset, input);
-        });
+    private void startLoad(final long from, final LogPosition known, final boolean isRequired) {
+        stopFollowing();
+        loadStart = SnapshotLoader.at(from, known);
+        isLoadRequired = isRequired;
+        loader.start(loadStart);
+    }
+
+    /** Returns whether the load has ended. Between calls that do not wait, the state is whole. */
+    private boolean advanceLoad(final boolean waits) {
+        if (waits && isLoadRequired) {
+            position.set(SnapshotLoader.at(FetchModes.OFFSET_FIRST, loadStart));
+        }
+        if (!loader.poll(waits)) {
+            return false;
+        }
         offsetAtStart = 0;
+        final SnapshotLoader.Loaded loaded = loader.loaded();
         if (loaded != null) {
-            position = loaded.end();
+            position.set(loaded.end());
             snapshotLoaded = loaded.offset();
-            onSnapshot(loaded.offset(), position.offset());
-        } else if (isRequired || position.offset() < 0) {
-            throw new HistoryTrimmedException(resource, from, true);
+            snapshots.onSnapshot(loaded.offset(), position.offset());
+        } else if (isLoadRequired || position.offset() < 0) {
+            throw new HistoryTrimmedException(resource, loadStart.offset(), true);
         }
-        return Step.FEED_OUTDATED;
+        return true;
     }
 
-    private void load(final long offset, final SnapshotInput input) {
+    private void load(final LogPosition start, final SnapshotInput input) {
+        position.set(SnapshotLoader.at(FetchModes.OFFSET_FIRST, start));
         isInState = true;
         try {
             state.load(new DataInputStream(input));
         } catch (final Throwable thrown) {
             if (!input.isBroken()) {
-                throw stop(StateFailedException.ofSnapshot(resource, offset, thrown));
+                throw stop(StateFailedException.ofSnapshot(resource, start.offset(), thrown));
             }
         } finally {
             isInState = false;
         }
     }
 
-    /**
-     * Becomes the holder with a writer that has raised the fence and has written nothing. After an exception it is not
-     * the holder. {@code onCaughtUp} runs once the state is complete, and may throw.
-     */
-    public void takeOver(final LogWriter next, final Runnable onCaughtUp) {
-        checkUsable();
-        stopFollowing();
-        writer = next;
-        offsetTrimmed = 0;
-        isDiskShort = false;
-        boolean hasTakenOver = false;
+    /** Returns what the state has thrown, or null if it has written itself whole. */
+    Throwable save(final SnapshotOutput output) {
+        isInState = true;
         try {
-            // The mark comes first, so that retention cannot remove what the catch-up has read.
-            next.trim(0);
-            final ResourceTail tail = next.tail();
-            final long offsetFirst = catchUp();
-            onCaughtUp.run();
-            checkEndsAt(tail, next);
-            position = new LogPosition(
-                    tail.offsetNext(),
-                    position.incarnation(),
-                    tail.lastGeneration(),
-                    tail.lastPosition(),
-                    tail.gateway(),
-                    position.fingerprint());
-            if (offsetFirst > 0 && !isRecoverable()) {
-                store(next, true, ALL);
-            } else if (isRepairDue) {
-                store(next, true, 0);
-            } else if (!hasChunk) {
-                markAsLog(next);
-            }
-            hasTakenOver = true;
+            state.save(new DataOutputStream(output));
+            return null;
+        } catch (final Throwable thrown) {
+            return thrown;
         } finally {
-            if (!hasTakenOver) {
-                stepDown(next);
-            }
+            isInState = false;
         }
     }
 
-    /** Writes an empty chunk, so that a trim by hand is refused before the first snapshot too. */
-    private void markAsLog(final LogWriter next) {
-        try {
-            skipOffset(next);
-            onMark(position.offset() - 1);
-        } catch (final RefusedException refused) {
-            // On a full disk, the holder is needed to free space. Its snapshot or the next take-over marks the log.
-            if (!isHarmless(refused)) {
-                throw refused;
-            }
-        } catch (final WriteUnansweredException unanswered) {
-            throw WriteUnansweredException.ofLog(unanswered);
-        }
+    /**
+     * Starts to become the holder with a writer that has raised the fence and has written nothing. {@code onCaughtUp}
+     * runs once the state is complete, and may throw.
+     */
+    public LogTenure startTakeOver(final LogWriter next, final Runnable onCaughtUp) {
+        checkUsable();
+        endTenure();
+        stopFollowing();
+        tenure = new LogTenure(this, next, onCaughtUp);
+        return tenure;
     }
 
-    private void skipOffset(final LogWriter holder) {
-        position = after(SnapshotOutput.skipOffset(holder, position.offset()), 1);
-    }
-
-    private void checkEndsAt(final ResourceTail tail, final LogWriter next) {
-        if (position.offset() != tail.offsetNext()
-                || position.generationLast() != tail.lastGeneration()
-                || position.positionLast() != tail.lastPosition()) {
-            // If a successor has written meanwhile, this reports the lost lock.
-            next.trim(0);
-            throw stop(new HistoryChangedException(resource, tail.offsetNext()));
-        }
-    }
-
-    /** Before the mark, retention may have removed records that only this standby has applied. */
-    private boolean isRecoverable() {
-        try (RecordFeed probe = start(LogPosition.at(FetchModes.OFFSET_FIRST), false)) {
-            probe.take();
-            return true;
-        } catch (final HistoryTrimmedException noSnapshot) {
-            return false;
-        }
+    /** Runs a {@link #startTakeOver} to its end. After an exception it is not the holder. */
+    public void takeOver(final LogWriter next, final Runnable onCaughtUp) {
+        startTakeOver(next, onCaughtUp).await();
     }
 
     /** Ends a writer's tenure, if it is the current one, and follows again. */
     public void stepDown(final LogWriter ended) {
-        if (writer == ended) {
-            writer = null;
+        if (isHeldBy(ended)) {
+            endTenure();
         }
         follow();
     }
 
+    private void endTenure() {
+        final LogTenure ended = tenure;
+        tenure = null;
+        endCatchUp();
+        if (ended != null) {
+            ended.end();
+        }
+    }
+
     /** Appends an atomic batch, applies it, and returns the offset of its first record. */
     public long append(final LogWriter holder, final List<byte[]> records) {
-        checkHeld(holder);
-        final List<byte[]> payloads = List.copyOf(records);
-        if (payloads.isEmpty()) {
-            throw new IllegalArgumentException("A batch needs at least one record: resource=" + resource);
-        }
-        final long offset = position.offset();
-        final LogWriter.Written last;
-        try {
-            last = holder.append(offset, payloads);
-        } catch (final RuntimeException | Error thrown) {
-            recoverFrom(thrown, holder, false);
-            throwIfUnanswered(thrown);
-            throw thrown;
-        }
-        isDiskShort = false;
-        applyOwn(holder, payloads, after(last, payloads.size()));
-        return offset;
+        return settledTenure(holder).append(records);
     }
 
-    private void applyOwn(final LogWriter holder, final List<byte[]> payloads, final LogPosition end) {
-        long offset = position.offset();
-        position = INCOMPLETE;
-        try {
-            for (final byte[] payload : payloads) {
-                apply(new LogRecord(offset, holder.token(), 0, offset + 1 == end.offset(), payload.clone()));
-                offset++;
-            }
-            position = end;
-        } finally {
-            if (position != end || writer != holder) {
-                // If the state has ended the tenure, that began to follow from the incomplete position.
-                stopFollowing();
-                stepDown(holder);
-            }
-        }
-    }
-
-    /** The writer's own advice on a timeout does not apply, because the tenure has ended. */
-    private static void throwIfUnanswered(final Throwable thrown) {
-        if (thrown instanceof WriteUnansweredException unanswered) {
-            throw WriteUnansweredException.ofLog(unanswered);
-        }
-    }
-
-    /** Whether a write has failed without any effect, and the next one may succeed. */
-    private static boolean isHarmless(final Throwable thrown) {
-        return thrown instanceof RefusedException refused
-                && (refused.verdict() == Verdict.TOO_LARGE || refused.verdict() == Verdict.STORAGE_FULL);
-    }
-
-    /** Returns the position after this holder's latest records. */
-    private LogPosition after(final LogWriter.Written last, final long count) {
-        // A resource's incarnation is the position of its first record.
-        final long incarnation =
-                position.offset() == 0 ? Math.max(0, last.position() - count + 1) : position.incarnation();
-        return new LogPosition(last.offset() + 1, incarnation, last.generation(), last.position(), position.gateway());
-    }
-
-    /**
-     * Stores the state, and returns the snapshot's offset. It trims before the previous snapshot, which leaves readers
-     * a margin, or before the new one if the disk is short.
-     */
+    /** Runs a {@link LogTenure#startSnapshot} that leaves a margin, and returns the newest snapshot's offset. */
     public long snapshot(final LogWriter holder) {
-        final boolean isDue = hasRecordsToSave();
-        return store(holder, isDue, isDiskShort ? ALL : isDue ? snapshotNewest : 0);
+        return store(holder, false);
     }
 
     /** Stores the state, trims the records before it, and returns the resource's new first offset. */
     public long snapshotAndTrim(final LogWriter holder) {
-        return store(holder, hasRecordsToSave(), ALL);
+        return store(holder, true);
     }
 
-    /** A log that has only its mark has none. Repeated snapshots of one state would only push the history out. */
-    private boolean hasRecordsToSave() {
-        return position.offset() != snapshotEnd;
+    private long store(final LogWriter holder, final boolean trimsAll) {
+        final LogTenure held = settledTenure(holder);
+        held.startSnapshot(trimsAll);
+        held.await();
+        return snapshots.newest();
     }
 
-    /** Stores the state if that is due, and trims before the newest snapshot, or before a lower limit. */
-    private long store(final LogWriter holder, final boolean isDue, final long trimLimit) {
-        checkHeld(holder);
-        final Throwable unsaved;
-        try {
-            unsaved = isDue ? writeChunks(holder) : null;
-            if (unsaved == null) {
-                trim(holder, Math.min(snapshotNewest, trimLimit));
-            }
-        } catch (final RuntimeException | Error thrown) {
-            recoverFrom(thrown, holder, true);
-            throwIfUnanswered(thrown);
-            if (thrown instanceof RefusedException refused && refused.verdict() == Verdict.STORAGE_FULL) {
-                throw RefusedException.ofSnapshotOnFullDisk(refused);
-            }
-            throw thrown;
+    private LogTenure settledTenure(final LogWriter holder) {
+        checkUsable();
+        if (isHeldBy(holder)) {
+            tenure.await();
         }
-        if (unsaved instanceof IOException io) {
-            throw new UncheckedIOException("The state failed to save a snapshot: resource=" + resource, io);
-        } else if (unsaved != null) {
-            LangUtil.rethrowUnchecked(unsaved);
+        if (!isHeldBy(holder)) {
+            throw new IllegalStateException("The log is not held: resource=" + resource + ". Take it over first.");
         }
-        return snapshotNewest;
+        return tenure;
     }
 
-    private void trim(final LogWriter holder, final long before) {
-        if (before > offsetTrimmed && state.acceptsSnapshot(before)) {
-            holder.trim(before);
-            offsetTrimmed = before;
-        }
+    String resource() {
+        return resource;
     }
 
-    /** Returns what the state has thrown, or null if the snapshot is complete. */
-    private Throwable writeChunks(final LogWriter holder) {
-        if (!state.acceptsSnapshot(position.offset())) {
-            // Standbys would ignore a snapshot here, because another history had a faulty one at this offset.
-            skipOffset(holder);
-        }
-        final long offset = position.offset();
-        final SnapshotOutput output = new SnapshotOutput(holder, offset);
-        Throwable unsaved = null;
-        isInState = true;
-        try {
-            state.save(new DataOutputStream(output));
-        } catch (final Throwable thrown) {
-            unsaved = thrown;
-        } finally {
-            isInState = false;
-        }
-        final LogWriter.Written last = output.finish(unsaved == null);
-        if (last != null) {
-            position = after(last, last.offset() + 1 - offset);
-        }
-        if (unsaved == null) {
-            onSnapshot(offset, position.offset());
-        }
-        return unsaved;
+    ReadMark position() {
+        return position;
     }
 
-    /** After a refusal the tenure goes on, once the position has passed the chunks that were accepted. */
-    private void recoverFrom(final Throwable thrown, final LogWriter holder, final boolean hasChunks) {
-        boolean isRecovered = false;
-        try {
-            if (isHarmless(thrown)) {
-                if (hasChunks) {
-                    catchUp();
-                }
-                if (((RefusedException) thrown).verdict() == Verdict.STORAGE_FULL) {
-                    freeSpace(holder);
-                }
-                isRecovered = true;
-            }
-        } catch (final RuntimeException another) {
-            if (another != thrown) {
-                thrown.addSuppressed(another);
-            }
-        } finally {
-            if (!isRecovered) {
-                stepDown(holder);
-            }
-        }
+    KnownSnapshots snapshots() {
+        return snapshots;
     }
 
-    /** Gives up the margin before the newest snapshot. That may be a predecessor's, or one taken on the full disk. */
-    private void freeSpace(final LogWriter holder) {
-        isDiskShort = true;
-        try {
-            trim(holder, snapshotNewest);
-        } catch (final RefusedException refused) {
-            if (!isHarmless(refused)) {
-                throw refused;
-            }
-        }
+    SnapshotBuffer snapshotBuffer() {
+        return snapshotBuffer;
+    }
+
+    Feeds feeds() {
+        return feeds;
+    }
+
+    long offsetFirst() {
+        return offsetFirst;
+    }
+
+    /** Returns a number that rises whenever records arrive. It may wrap. */
+    public int workCount() {
+        return feeds.takenCount();
     }
 
     /** Returns the offset after the last applied record, or a negative number while the state is incomplete. */
@@ -567,17 +459,11 @@ public final class LogReplica {
     }
 
     public boolean isHeldBy(final LogWriter holder) {
-        return writer == holder && holder != null;
+        return tenure != null && tenure.writer() == holder;
     }
 
-    private void checkHeld(final LogWriter holder) {
-        checkUsable();
-        if (!isHeldBy(holder)) {
-            throw new IllegalStateException("The log is not held: resource=" + resource + ". Take it over first.");
-        }
-    }
-
-    private void checkUsable() {
+    /** Throws if the replica has stopped, or if its state makes the call. */
+    public void checkUsable() {
         if (isInState) {
             throw new IllegalStateException("A state's methods must not use its log: resource=" + resource);
         }
@@ -596,8 +482,7 @@ public final class LogReplica {
     /** Stops for good, and returns the first failure. */
     public RuntimeException stop(final RuntimeException cause) {
         failure = failure == null ? cause : failure;
-        writer = null;
-        stopFollowing();
+        stopReading();
         return failure;
     }
 
@@ -617,7 +502,12 @@ public final class LogReplica {
 
     public void close() {
         cancel();
-        writer = null;
+        stopReading();
+    }
+
+    private void stopReading() {
+        endTenure();
         stopFollowing();
+        loader.stop();
     }
 }

@@ -1,39 +1,46 @@
 package io.fencegate.client.takeover;
 
 import io.fencegate.client.session.writer.Batch;
+import io.fencegate.client.session.writer.Request;
 import io.fencegate.client.session.writer.ResourceTail;
-import java.util.List;
 
-/** The writes of one tenure, for a {@link LogReplica}. The methods block, and throw what a blocking write throws. */
+/**
+ * The writes of one {@link LogTenure}. Any call may report accepted writes, except an offer that does not wait. A call
+ * that finds a failed write throws what a blocking write would. By then it has reported the accepted writes before that
+ * one, and none is pending.
+ */
 public interface LogWriter {
-    /**
-     * An acknowledged record.
-     *
-     * @param offset its offset
-     * @param generation its generation
-     * @param position its journal position
-     */
-    record Written(long offset, long generation, long position) {}
+    /** Receives the accepted writes in order. The numbers are those of a write's last record. */
+    interface Listener {
+        void onRecords(Batch batch, long offset, long generation, long position);
+
+        void onChunk(long offset, long generation, long position);
+    }
+
+    /** Sets the listener, before the first offer. */
+    void reportTo(Listener listener);
 
     long token();
 
     /** Returns where the resource ended when the writer last opened it. */
     ResourceTail tail();
 
-    /** Appends an atomic batch if it gets this offset, and returns its last record. */
-    Written append(long offset, List<byte[]> payloads);
-
-    void trim(long before);
-
     /** Returns the longest chunk, in bytes. */
     int chunkLengthMax();
 
-    /** Starts to write a snapshot's chunk. It may throw the failure of an earlier one. */
-    void writeChunk(Batch chunk);
+    /** Returns an empty batch for records. The writer may reuse it once it is accepted. */
+    default Batch newBatch() {
+        return new Batch();
+    }
 
-    /** Waits for the chunks, and throws the first failure that was not thrown yet. */
-    void flushChunks();
+    /** Like {@link #newBatch}, for a chunk, which needs far more memory than most batches. */
+    default Batch newChunk() {
+        return new Batch();
+    }
 
-    /** Returns the last chunk, after a {@link #flushChunks} without a failure. */
-    Written lastChunk();
+    /** Starts a write or a trim. Returns false if there is no room, unless it waits for that. */
+    boolean offer(Request request, boolean waits);
+
+    /** Reports the accepted writes. Returns false if any are pending, unless it waits for them. */
+    boolean settle(boolean waits);
 }

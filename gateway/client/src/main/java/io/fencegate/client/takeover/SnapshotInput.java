@@ -6,44 +6,74 @@ import io.fencegate.codecs.RecordFlags;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
-import java.util.function.Supplier;
+import org.agrona.DirectBuffer;
 
-/** Joins the chunks of one snapshot as they arrive. It remembers why it broke off, even if the state catches that. */
+/**
+ * Joins the chunks of one snapshot: first those that it has collected, and then the others as they arrive. It remembers
+ * why it broke off, even if the state catches that.
+ */
 final class SnapshotInput extends InputStream {
-    private final Supplier<RecordQueue> more;
+    private final RecordFeed feed;
+    private final Feeds feeds;
+    private final SnapshotBuffer memory;
     private RecordQueue records;
+    private DirectBuffer bytes;
     private int index;
     private int limit;
+    private boolean hasFirstChunk;
     private boolean isLastChunk;
     private boolean isReplaced;
     private RuntimeException failure;
 
-    /** The queue is at the snapshot's first chunk. {@code more} returns the later records, or null at the end. */
-    SnapshotInput(final RecordQueue records, final Supplier<RecordQueue> more) {
-        this.records = records;
-        this.more = more;
-        startChunk();
+    /** The feed starts at the snapshot's first chunk. */
+    SnapshotInput(final RecordFeed feed, final Feeds feeds, final SnapshotBuffer memory) {
+        this.feed = feed;
+        this.feeds = feeds;
+        this.memory = memory;
+        bytes = memory.bytes();
     }
 
-    private void startChunk() {
-        index = records.payloadOffset();
-        limit = index + records.payloadLength();
-        isLastChunk = records.has(RecordFlags.CHUNK_LAST);
+    /** Copies the chunks that have arrived. Returns true once no more can be collected, so that reading may begin. */
+    boolean collect(final boolean waits) {
+        boolean mayTake = true;
+        while (!isLastChunk && !isReplaced && (!hasFirstChunk || limit < memory.lengthMax(waits))) {
+            if (records != null && records.next()) {
+                if (acceptChunk()) {
+                    memory.bytes().putBytes(limit, records.buffer(), records.payloadOffset(), records.payloadLength());
+                    limit += records.payloadLength();
+                }
+            } else if (mayTake) {
+                records = feeds.take(feed, waits);
+                isReplaced = records == null && feed.isComplete();
+                mayTake = waits;
+            } else {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns false if the current record does not continue the snapshot. */
+    private boolean acceptChunk() {
+        isReplaced = !records.has(RecordFlags.CHUNK) || records.has(RecordFlags.CHUNK_FIRST) == hasFirstChunk;
+        isLastChunk = !isReplaced && records.has(RecordFlags.CHUNK_LAST);
+        hasFirstChunk = true;
+        return !isReplaced;
     }
 
     @Override
     public int read() throws IOException {
-        return hasBytes() ? Byte.toUnsignedInt(records.buffer().getByte(index++)) : -1;
+        return hasBytes() ? Byte.toUnsignedInt(bytes.getByte(index++)) : -1;
     }
 
     @Override
-    public int read(final byte[] bytes, final int offset, final int count) throws IOException {
-        Objects.checkFromIndexSize(offset, count, bytes.length);
+    public int read(final byte[] target, final int offset, final int count) throws IOException {
+        Objects.checkFromIndexSize(offset, count, target.length);
         if (count == 0 || !hasBytes()) {
             return count == 0 ? 0 : -1;
         }
         final int part = Math.min(count, limit - index);
-        records.buffer().getBytes(index, bytes, offset, part);
+        bytes.getBytes(index, target, offset, part);
         index += part;
         return part;
     }
@@ -68,15 +98,17 @@ final class SnapshotInput extends InputStream {
     private void nextChunk() {
         try {
             while (records != null && !records.next()) {
-                records = more.get();
+                records = feeds.take(feed, true);
             }
         } catch (final RuntimeException thrown) {
             failure = thrown;
             return;
         }
-        isReplaced = records == null || !records.has(RecordFlags.CHUNK) || records.has(RecordFlags.CHUNK_FIRST);
-        if (!isReplaced) {
-            startChunk();
+        isReplaced = records == null;
+        if (!isReplaced && acceptChunk()) {
+            bytes = records.buffer();
+            index = records.payloadOffset();
+            limit = index + records.payloadLength();
         }
     }
 

@@ -2,15 +2,13 @@ package io.fencegate.client.takeover;
 
 import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.NotReachableException;
-import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.link.ClientLogger;
 import io.fencegate.client.log.LogState;
 import io.fencegate.client.session.reader.FetchCursor;
 import io.fencegate.client.session.reader.LogPosition;
 import io.fencegate.client.session.reader.RecordQueue;
-import io.fencegate.codecs.RecordFlags;
 import io.fencegate.codecs.text.NameText;
-import java.util.function.Function;
+import org.agrona.CloseHelper;
 
 /**
  * Finds the newest complete snapshot of a resource, and streams it. A standby loads the newest one, although an older
@@ -23,7 +21,7 @@ final class SnapshotLoader {
     /** Reads a snapshot into the state. */
     @FunctionalInterface
     interface Target {
-        void load(long offset, SnapshotInput input);
+        void load(LogPosition start, SnapshotInput input);
     }
 
     /**
@@ -36,23 +34,36 @@ final class SnapshotLoader {
 
     private final String resource;
     private final LogState state;
-    private final LogSource source;
-    private final Function<RecordFeed, RecordQueue> take;
+    private final Feeds feeds;
+    private final SnapshotBuffer memory;
+    private final Target target;
     private int loadsInCall;
 
     /** Whether a call has given up after {@link #LOADS_MAX} loads, and none has succeeded since. */
     private boolean isOutpaced;
 
-    /** {@code take} waits for a feed's records, unless the replica has stopped. */
+    /** Where the search starts, and in which incarnation and gateway. Null unless a load is in progress. */
+    private LogPosition from;
+
+    // These belong to one attempt, which first searches and then has an input.
+    private RecordFeed feed;
+    private SnapshotTracker snapshots;
+    private long newest;
+    private SnapshotInput input;
+
+    private Loaded loaded;
+
     SnapshotLoader(
             final String resource,
             final LogState state,
-            final LogSource source,
-            final Function<RecordFeed, RecordQueue> take) {
+            final Feeds feeds,
+            final SnapshotBuffer memory,
+            final Target target) {
         this.resource = resource;
         this.state = state;
-        this.source = source;
-        this.take = take;
+        this.feeds = feeds;
+        this.memory = memory;
+        this.target = target;
     }
 
     /** Starts to count the loads of another call. */
@@ -60,71 +71,117 @@ final class SnapshotLoader {
         loadsInCall = 0;
     }
 
-    /**
-     * Loads the newest snapshot that the state accepts, from an offset on. It starts again if a trim overtakes it.
-     *
-     * @param known names the incarnation and the gateway
-     * @return null if there is none; the target may then have read a part of one
-     */
-    Loaded loadNewest(final long from, final LogPosition known, final Target target) {
-        long start = from;
-        while (true) {
-            countLoad();
-            try {
-                final long offset = findNewest(at(start, known));
-                if (offset == SnapshotTracker.NONE) {
-                    return null;
+    /** Starts to load the newest snapshot that the state accepts, from a position on. */
+    void start(final LogPosition start) {
+        from = start;
+        loaded = null;
+    }
+
+    boolean isActive() {
+        return from != null;
+    }
+
+    /** Advances the load, and returns whether it has ended, as it has after an exception. A trim makes it start again. */
+    boolean poll(final boolean waits) {
+        boolean isWaiting = false;
+        try {
+            do {
+                if (tryLoad(waits)) {
+                    return true;
                 }
-                final LogPosition end = load(at(offset, known), target);
-                if (end != null) {
-                    isOutpaced = false;
-                    return new Loaded(offset, end);
-                }
-            } catch (final HistoryTrimmedException overtaken) {
-                start = overtaken.firstOffset();
+            } while (waits);
+            isWaiting = true;
+            return false;
+        } finally {
+            if (!isWaiting) {
+                stop();
             }
         }
+    }
+
+    private boolean tryLoad(final boolean waits) {
+        final LogPosition start = from;
+        try {
+            return input == null ? search(waits) : load(waits);
+        } catch (final HistoryTrimmedException overtaken) {
+            endAttempt();
+            from = at(overtaken.firstOffset(), start);
+            return false;
+        }
+    }
+
+    /** Reads to the resource's end, without the payloads of chunks. Returns true if there is no snapshot. */
+    private boolean search(final boolean waits) {
+        if (feed == null) {
+            countLoad();
+            snapshots = new SnapshotTracker();
+            newest = SnapshotTracker.NONE;
+            feed = feeds.read(from, FetchCursor.Snapshots.LOAD);
+        }
+        final RecordQueue records = feeds.take(feed, waits);
+        if (records != null) {
+            findNewest(records);
+        } else if (feed.isComplete()) {
+            if (newest == SnapshotTracker.NONE) {
+                return true;
+            }
+            endAttempt();
+            feed = feeds.read(at(newest, from), FetchCursor.Snapshots.DELIVER);
+            input = new SnapshotInput(feed, feeds, memory);
+        }
+        return false;
+    }
+
+    private void findNewest(final RecordQueue records) {
+        while (records.next()) {
+            if (records.has(RecordQueue.LOAD)) {
+                throw new HistoryTrimmedException(resource, records.offset(), true);
+            }
+            final long completed = snapshots.onRecord(records);
+            if (completed != SnapshotTracker.NONE && state.acceptsSnapshot(completed)) {
+                newest = completed;
+            }
+        }
+    }
+
+    /** Power loss may have taken some of the snapshot since it was found. The search then starts again. */
+    private boolean load(final boolean waits) {
+        if (!input.collect(waits)) {
+            return false;
+        }
+        final SnapshotInput reading = input;
+        if (!reading.isBroken()) {
+            target.load(at(newest, from), reading);
+        }
+        final LogPosition end = reading.finish();
+        endAttempt();
+        if (end != null) {
+            isOutpaced = false;
+            loaded = new Loaded(newest, end);
+        }
+        return end != null;
+    }
+
+    private void endAttempt() {
+        final RecordFeed ended = feed;
+        feed = null;
+        input = null;
+        CloseHelper.close(ended);
+    }
+
+    /** Ends the load that is in progress, if any. */
+    void stop() {
+        from = null;
+        endAttempt();
+    }
+
+    /** Returns the result of the last load, or null if there was no snapshot. The target may then have read a part of one. */
+    Loaded loaded() {
+        return loaded;
     }
 
     static LogPosition at(final long offset, final LogPosition known) {
         return new LogPosition(offset, known.incarnation(), 0, 0, known.gateway());
-    }
-
-    /** Reads to the resource's end, without the payloads of chunks. */
-    private long findNewest(final LogPosition from) {
-        final SnapshotTracker snapshots = new SnapshotTracker();
-        long newest = SnapshotTracker.NONE;
-        try (RecordFeed feed = start(from, FetchCursor.Snapshots.LOAD)) {
-            for (RecordQueue records = take.apply(feed); records != null; records = take.apply(feed)) {
-                while (records.next()) {
-                    if (records.has(RecordQueue.LOAD)) {
-                        throw new HistoryTrimmedException(resource, records.offset(), true);
-                    }
-                    final long completed = snapshots.onRecord(records);
-                    if (completed != SnapshotTracker.NONE && state.acceptsSnapshot(completed)) {
-                        newest = completed;
-                    }
-                }
-            }
-        }
-        return newest;
-    }
-
-    /** Returns the position after the snapshot, or null if power loss has taken some of it since it was found. */
-    private LogPosition load(final LogPosition from, final Target target) {
-        try (RecordFeed feed = start(from, FetchCursor.Snapshots.DELIVER)) {
-            final RecordQueue first = take.apply(feed);
-            if (first == null || !first.next() || !first.has(RecordFlags.CHUNK_FIRST)) {
-                return null;
-            }
-            final SnapshotInput input = new SnapshotInput(first, () -> take.apply(feed));
-            target.load(from.offset(), input);
-            return input.finish();
-        }
-    }
-
-    private RecordFeed start(final LogPosition from, final FetchCursor.Snapshots snapshots) {
-        return source.start(new CursorRequest(resource, from, false, snapshots), false);
     }
 
     private void countLoad() {

@@ -21,13 +21,19 @@ import io.fencegate.client.session.reader.ModelResource;
 import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.GatewayIdentity;
+import io.fencegate.client.session.writer.Request;
 import io.fencegate.client.session.writer.ResourceTail;
+import io.fencegate.client.session.writer.Trim;
+import io.fencegate.codecs.RecordFlags;
 import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.LoginRefusal;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -42,6 +48,7 @@ class LogReplicaTest {
     private final Node standby = new Node();
     private boolean isGatewayDown;
     private boolean isLoginRefused;
+    private boolean forbidsWaits;
     private Error atStart;
     private Error afterPoll;
 
@@ -55,7 +62,7 @@ class LogReplicaTest {
         assertFalse(holder.replica.isHeldBy(writer));
         assertThrows(IllegalStateException.class, () -> holder.append(writer, "d"));
 
-        holder.replica.poll();
+        holder.replica.poll(true);
         assertEquals(List.of("a", "b", "c"), holder.entries);
     }
 
@@ -352,7 +359,7 @@ class LogReplicaTest {
         assertThrows(NotReachableException.class, other.replica::catchUp);
         other.onApply = entry -> {};
         isGatewayDown = false;
-        other.replica.poll();
+        other.replica.poll(true);
         other.replica.checkReadable();
         assertEquals(List.of("a", "b", "c"), other.entries);
     }
@@ -374,7 +381,7 @@ class LogReplicaTest {
     void aStandbyThatAloneHasTheHistoryStoresItWhenItTakesOver() {
         resource.append("a");
         resource.append("b");
-        standby.replica.poll();
+        standby.replica.poll(true);
         resource.offsetFirst = 1;
         standby.takeOver();
         holder.replica.catchUp();
@@ -411,10 +418,10 @@ class LogReplicaTest {
     void recordsThatAFullHeapDropsAreFetchedAgain() {
         resource.append("a");
         afterPoll = new OutOfMemoryError("planted");
-        assertThrows(OutOfMemoryError.class, standby.replica::poll);
+        assertThrows(OutOfMemoryError.class, () -> standby.replica.poll(true));
         afterPoll = null;
         resource.append("b");
-        standby.replica.poll();
+        standby.replica.poll(true);
         assertEquals(List.of("a", "b"), standby.entries);
     }
 
@@ -435,7 +442,7 @@ class LogReplicaTest {
         assertThrows(OutOfMemoryError.class, () -> holder.replica.stepDown(writer));
         atStart = null;
         resource.append("a");
-        holder.replica.poll();
+        holder.replica.poll(true);
         assertEquals(List.of("a"), holder.entries);
     }
 
@@ -449,7 +456,7 @@ class LogReplicaTest {
         writer.afterAppend = new NullPointerException("planted");
         assertThrows(NullPointerException.class, () -> holder.append(writer, "a"));
         assertFalse(holder.replica.isHeldBy(writer));
-        holder.replica.poll();
+        holder.replica.poll(true);
         assertEquals(List.of("a"), holder.entries);
     }
 
@@ -459,8 +466,118 @@ class LogReplicaTest {
         holder.onApply = entry -> holder.replica.stepDown(writer);
         holder.append(writer, "a", "b");
         resource.append("c");
-        holder.replica.poll();
+        holder.replica.poll(true);
         assertEquals(List.of("a", "b", "c"), holder.entries);
+    }
+
+    @Test
+    void offersAreAppliedInOrderOnceTheyAreAcknowledged() {
+        forbidsWaits = true;
+        final LogTenure tenure = holder.takeOverByPolls(new Writer());
+        assertEquals(List.of(1L, 3L, 4L), List.of(offer(tenure, "a", "b"), offer(tenure, "c"), offer(tenure, "d")));
+        assertEquals(-1, offer(tenure, "no room"));
+        assertEquals(List.of(), holder.entries);
+
+        tenure.poll();
+        assertEquals(List.of("a", "b"), holder.entries);
+        assertEquals(2, tenure.pending());
+        assertEquals(5, offer(tenure, "e"));
+        pollUntil(tenure, () -> tenure.pending() == 0);
+        assertEquals(List.of("a", "b", "c", "d", "e"), holder.entries);
+    }
+
+    @Test
+    void aPolledSnapshotHasThePendingRecordsAndLoadsWithoutAPartialState() {
+        forbidsWaits = true;
+        final LogTenure tenure = holder.takeOverByPolls(new Writer());
+        offer(tenure, "a", "b");
+        offer(tenure, "c");
+        tenure.startSnapshot(true);
+        assertFalse(tenure.acceptsOffers());
+        pollUntil(tenure, tenure::acceptsOffers);
+        assertEquals(4, resource.offsetFirst);
+
+        resource.countMax = 1;
+        for (int polls = 0; standby.replica.nextOffset() < resource.records.size(); polls++) {
+            assertTrue(polls < 1000);
+            standby.replica.checkReadable();
+            assertEquals(List.of(), standby.entries);
+            standby.replica.poll(false);
+        }
+        assertEquals(List.of("a", "b", "c"), standby.entries);
+        assertEquals(OptionalLong.of(4), standby.replica.loadedSnapshot());
+    }
+
+    @Test
+    void aPolledLoadThatATrimOvertakesStartsAgain() {
+        final Writer writer = holder.takeOver();
+        holder.append(writer, "a", "b", "c");
+        holder.replica.snapshotAndTrim(writer);
+        resource.countMax = 1;
+        for (int polls = 0; standby.replica.nextOffset() < resource.records.size(); polls++) {
+            assertTrue(polls < 1000);
+            if (polls < 100 && polls % 11 == 0) {
+                holder.append(writer, "d");
+                holder.replica.snapshotAndTrim(writer);
+            }
+            standby.replica.poll(false);
+        }
+        assertEquals(holder.entries, standby.entries);
+    }
+
+    @Test
+    void aRefusalDropsThePendingRecordsAndTheSnapshotButNotTheTenure() {
+        forbidsWaits = true;
+        final Writer writer = new Writer();
+        final LogTenure tenure = holder.takeOverByPolls(writer);
+        offer(tenure, "a");
+        offer(tenure, "refused");
+        offer(tenure, "after it");
+        tenure.startSnapshot(false);
+        tenure.poll();
+        writer.isFull = true;
+        assertThrows(RefusedException.class, () -> pollUntil(tenure, () -> false));
+
+        writer.isFull = false;
+        assertTrue(tenure.isLeading() && tenure.acceptsOffers());
+        assertEquals(2, offer(tenure, "b"));
+        pollUntil(tenure, () -> tenure.pending() == 0);
+        assertEquals(List.of("a", "b"), holder.entries);
+    }
+
+    @Test
+    void recordsThatArePendingAtTheEndOfATenureAreAppliedOnceIfTheyWereStored() {
+        final Writer writer = new Writer();
+        final LogTenure tenure = holder.takeOverByPolls(writer);
+        offer(tenure, "a");
+        offer(tenure, "b");
+        tenure.poll();
+        holder.replica.stepDown(writer);
+        writer.settle(true);
+        assertEquals(List.of("a"), holder.entries);
+
+        holder.replica.poll(false);
+        assertEquals(List.of("a", "b"), holder.entries);
+    }
+
+    @Test
+    void aHolderThatCatchesUpDoesNotReadItsPendingRecords() {
+        final LogTenure tenure = holder.takeOverByPolls(new Writer());
+        offer(tenure, "a");
+        holder.replica.catchUp();
+        tenure.poll();
+        assertEquals(List.of("a"), holder.entries);
+    }
+
+    private static long offer(final LogTenure tenure, final String... texts) {
+        return tenure.offer(tenure.newBatch().addArrays(LogRecords.payloadsOf(texts)));
+    }
+
+    private static void pollUntil(final LogTenure tenure, final BooleanSupplier isOver) {
+        for (int polls = 0; !isOver.getAsBoolean(); polls++) {
+            assertTrue(polls < 1000, "the tenure makes no progress");
+            tenure.poll();
+        }
     }
 
     /** A process with a list as its state. */
@@ -494,6 +611,12 @@ class LogReplicaTest {
             return writer;
         }
 
+        LogTenure takeOverByPolls(final Writer writer) {
+            final LogTenure tenure = replica.startTakeOver(writer, () -> {});
+            pollUntil(tenure, tenure::isLeading);
+            return tenure;
+        }
+
         long append(final Writer writer, final String... texts) {
             return replica.append(writer, LogRecords.payloadsOf(texts));
         }
@@ -520,7 +643,13 @@ class LogReplicaTest {
         }
 
         @Override
+        public boolean isComplete() {
+            return request.cursor().isComplete();
+        }
+
+        @Override
         public RecordQueue take() {
+            assertFalse(forbidsWaits, "the call has waited");
             if (isLoginRefused) {
                 throw new LoginRefusedException(LoginRefusal.WRONG_CREDENTIALS, "alice", "refusedBy=proxy");
             }
@@ -548,12 +677,31 @@ class LogReplicaTest {
         public void close() {}
     }
 
+    /** Stores a request when it is settled, and has room for a few. */
     private final class Writer implements LogWriter {
-        private final Written lastAtOpen = resource.records.isEmpty() ? new Written(-1, 0, 0) : lastChunk();
+        private static final int WINDOW = 3;
+
+        private final ResourceTail tail = currentTail();
+        private final Queue<Request> pending = new ArrayDeque<>();
+        private Listener listener;
         private RuntimeException afterAppend;
         private int chunksLeft = Integer.MAX_VALUE;
         private Verdict refusal = Verdict.STORAGE_FULL;
         private boolean isFull;
+
+        private ResourceTail currentTail() {
+            final GatewayIdentity gateway = new GatewayIdentity(resource.journalId, resource.generation);
+            if (resource.records.isEmpty()) {
+                return new ResourceTail(gateway, 0, 0, 0);
+            }
+            final ModelResource.Stored last = resource.records.get(resource.records.size() - 1);
+            return new ResourceTail(gateway, resource.records.size(), last.generation(), last.position());
+        }
+
+        @Override
+        public void reportTo(final Listener tenure) {
+            listener = tenure;
+        }
 
         @Override
         public long token() {
@@ -562,29 +710,7 @@ class LogReplicaTest {
 
         @Override
         public ResourceTail tail() {
-            return new ResourceTail(
-                    new GatewayIdentity(resource.journalId, resource.generation),
-                    lastAtOpen.offset() + 1,
-                    lastAtOpen.generation(),
-                    lastAtOpen.position());
-        }
-
-        @Override
-        public Written append(final long offset, final List<byte[]> payloads) {
-            if (isFull) {
-                throw new RefusedException(Verdict.STORAGE_FULL, "r", 1, "");
-            }
-            assertEquals(resource.records.size(), offset);
-            resource.append(0, payloads);
-            if (afterAppend != null) {
-                throw afterAppend;
-            }
-            return lastChunk();
-        }
-
-        @Override
-        public void trim(final long before) {
-            resource.offsetFirst = Math.max(resource.offsetFirst, before);
+            return tail;
         }
 
         @Override
@@ -593,27 +719,60 @@ class LogReplicaTest {
         }
 
         @Override
-        public void writeChunk(final Batch chunk) {
-            if (chunksLeft-- <= 0) {
-                throw new RefusedException(refusal, "r", 1, "");
+        public boolean offer(final Request request, final boolean waits) {
+            if (waits) {
+                settle(true);
             }
-            assertEquals(resource.records.size(), chunk.offsetExpected());
-            final byte[] payload = new byte[chunk.length()];
-            chunk.packed().getBytes(AppendRecords.HEAD_LENGTH, payload);
-            resource.append(chunk.flags(), List.of(payload));
+            return pending.size() < WINDOW && pending.add(request);
         }
 
+        /** Without waiting, it settles one request. */
         @Override
-        public void flushChunks() {
+        public boolean settle(final boolean waits) {
+            assertFalse(waits && forbidsWaits, "the call has waited");
+            try {
+                for (boolean isDue = true; isDue && !pending.isEmpty(); isDue = waits) {
+                    store(pending.remove());
+                }
+            } catch (final RuntimeException failure) {
+                pending.clear();
+                throw failure;
+            }
+            return pending.isEmpty();
+        }
+
+        private void store(final Request request) {
+            if (!(request instanceof Batch batch)) {
+                resource.offsetFirst = Math.max(resource.offsetFirst, ((Trim) request).before());
+                return;
+            }
+            final boolean isChunk = batch.flags() != RecordFlags.NONE;
+            if (isChunk ? chunksLeft-- <= 0 : isFull) {
+                throw new RefusedException(isChunk ? refusal : Verdict.STORAGE_FULL, "r", 1, "");
+            }
+            assertEquals(resource.records.size(), batch.offsetExpected());
+            resource.append(batch.flags(), payloadsOf(batch));
             if (afterAppend != null) {
                 throw afterAppend;
             }
+            final ResourceTail end = currentTail();
+            if (isChunk) {
+                listener.onChunk(end.offsetNext() - 1, end.lastGeneration(), end.lastPosition());
+            } else {
+                listener.onRecords(batch, end.offsetNext() - 1, end.lastGeneration(), end.lastPosition());
+            }
         }
 
-        @Override
-        public Written lastChunk() {
-            final ModelResource.Stored last = resource.records.get(resource.records.size() - 1);
-            return new Written(resource.records.size() - 1, last.generation(), last.position());
+        private List<byte[]> payloadsOf(final Batch batch) {
+            final List<byte[]> payloads = new ArrayList<>();
+            final AppendRecords records = new AppendRecords();
+            records.wrap(batch.packed(), 0, batch.packedLength());
+            while (records.next()) {
+                final byte[] payload = new byte[records.payloadLength()];
+                batch.packed().getBytes(records.payloadOffset(), payload);
+                payloads.add(payload);
+            }
+            return payloads;
         }
     }
 }

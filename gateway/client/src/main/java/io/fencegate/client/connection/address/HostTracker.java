@@ -1,6 +1,7 @@
 package io.fencegate.client.connection.address;
 
 import io.fencegate.client.connection.engine.jvm.Heap;
+import io.fencegate.client.link.ClientLogger;
 import io.fencegate.client.link.HostSource;
 import io.fencegate.client.link.ServerList;
 import io.fencegate.client.relay.Topology;
@@ -69,6 +70,9 @@ public final class HostTracker implements HostSource, AutoCloseable {
     private int turn = ThreadLocalRandom.current().nextInt();
     private boolean learnsProxies;
     private boolean isClosed;
+
+    /** Guarded by {@link #publishing}. */
+    private boolean hasLeftIpc;
 
     /** A media driver for an IPC client whose gateway now needs UDP. The gateway's own may stop with its host. */
     public interface SpareDriver extends AutoCloseable {
@@ -225,6 +229,11 @@ public final class HostTracker implements HostSource, AutoCloseable {
     }
 
     private void publish(final boolean needsDriver) {
+        if (needsDriver && !hasLeftIpc) {
+            ClientLogger.warn("The client changes from IPC to UDP, which is slower, because the cluster's hosts have"
+                    + " changed: gateway=" + hosts.servers().gateway());
+        }
+        hasLeftIpc = needsDriver;
         final String directory = needsDriver ? spareDriver.launch() : null;
         synchronized (this) {
             final ServerList known = hosts.servers();

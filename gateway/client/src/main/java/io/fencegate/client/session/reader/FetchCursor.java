@@ -492,6 +492,11 @@ public final class FetchCursor {
                 || isAccepted && received.offset >= offsetEnd && received.batchRemaining <= 0 && loading == Loading.NO;
     }
 
+    /** Returns whether a read has delivered all its records. */
+    public boolean isComplete() {
+        return isEnded() && failure == null && !records.hasNext();
+    }
+
     /** Returns whether the gateway has accepted the start. */
     public boolean isAccepted() {
         return isAccepted;

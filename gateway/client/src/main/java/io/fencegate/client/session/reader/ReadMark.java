@@ -69,6 +69,23 @@ public final class ReadMark {
         batchRemaining = BATCH_UNKNOWN;
     }
 
+    /** Moves past records that the reader has written itself, given the last of them. */
+    public void skipOwn(final long offsetLast, final long generationLast, final long positionLast) {
+        if (offset == 0) {
+            // A resource's incarnation is the position of its first record.
+            incarnation = Math.max(0, positionLast - offsetLast);
+        }
+        offset = offsetLast + 1;
+        generation = generationLast;
+        position = positionLast;
+        fingerprint = 0;
+    }
+
+    /** Returns the offset of the next record. */
+    public long offset() {
+        return offset;
+    }
+
     /** Returns whether a reader at this point depends on a history: it has passed records, at a known gateway. */
     public boolean hasHistory() {
         return offset > 0 && gateway != null;

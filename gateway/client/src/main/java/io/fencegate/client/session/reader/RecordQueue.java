@@ -45,8 +45,14 @@ public final class RecordQueue {
     private long tokenAdded;
     private long tokenNewest;
     private int tail;
+    private boolean keepsCapacity;
 
-    RecordQueue() {}
+    public RecordQueue() {}
+
+    /** Keeps the memory of a burst for the next one, even while no records arrive. */
+    public void keepCapacity() {
+        keepsCapacity = true;
+    }
 
     /** Adds the response's current record, and returns where its payload starts in {@link #buffer}. */
     int add(final long offset, final int flags, final FetchResponse record) {
@@ -117,7 +123,7 @@ public final class RecordQueue {
 
     /** Frees the memory of an earlier burst, unless it is in use. */
     void shrink() {
-        if (head == tail && buffer.capacity() > IDLE_CAPACITY_MAX) {
+        if (!keepsCapacity && head == tail && buffer.capacity() > IDLE_CAPACITY_MAX) {
             buffer.wrap(ArrayUtil.EMPTY_BYTE_ARRAY);
             head = 0;
             committed = 0;
@@ -140,12 +146,19 @@ public final class RecordQueue {
 
     /** Moves the ready records to a new queue, which another thread may then use. */
     public RecordQueue takeReady() {
-        final RecordQueue taken = new RecordQueue();
-        final byte[] array = new byte[readyLength()];
-        buffer.getBytes(head, array);
-        taken.buffer.wrap(array);
-        taken.committed = array.length;
-        taken.tail = array.length;
+        return moveReadyTo(new RecordQueue());
+    }
+
+    /** Replaces the records of another queue with the ready ones, and returns that queue. */
+    public RecordQueue moveReadyTo(final RecordQueue taken) {
+        final int length = readyLength();
+        if (length > taken.buffer.capacity()) {
+            taken.buffer.wrap(new byte[Math.max(length, 2 * taken.buffer.capacity())]);
+        }
+        taken.buffer.putBytes(0, buffer, head, length);
+        taken.head = 0;
+        taken.committed = length;
+        taken.tail = length;
         taken.after.set(after);
         head = committed;
         return taken;
@@ -174,7 +187,8 @@ public final class RecordQueue {
         return after.toPosition();
     }
 
-    ReadMark markAfter() {
+    /** Returns {@link #positionAfter()} as a mark that {@link #next} changes. */
+    public ReadMark markAfter() {
         return after;
     }
 

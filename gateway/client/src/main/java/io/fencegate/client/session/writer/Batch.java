@@ -31,15 +31,19 @@ public final class Batch implements Request {
 
     /** Returns an unconditional batch of the given records. */
     public static Batch of(final List<byte[]> payloads) {
-        final Batch batch = new Batch();
+        return new Batch().addArrays(payloads);
+    }
+
+    /** Adds a copy of each array, up to the first that exceeds a limit. */
+    public Batch addArrays(final List<byte[]> payloads) {
         final UnsafeBuffer view = new UnsafeBuffer();
         for (final byte[] payload : payloads) {
             view.wrap(Objects.requireNonNull(payload, "payload"));
-            if (!batch.add(view, 0, payload.length)) {
+            if (!add(view, 0, payload.length)) {
                 break;
             }
         }
-        return batch;
+        return this;
     }
 
     /** Removes the records, the condition and the flags. */

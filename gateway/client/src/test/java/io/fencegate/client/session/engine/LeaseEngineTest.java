@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.RequestIds;
 import io.fencegate.client.session.lease.CommandKind;
@@ -14,6 +15,7 @@ import io.fencegate.client.session.lease.SequencerTransport;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -156,6 +158,29 @@ class LeaseEngineTest {
         advance(10_000 + STEP_MS);
 
         assertEquals(LeaseMachine.State.TIMED_OUT, machine.state());
+    }
+
+    @Test
+    void renewalsAllocateNothing() {
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final LeaseMachine machine = keep("kept");
+        final int renewals = 1000;
+        long before = 0;
+        long requestId = 0;
+        for (int count = -2; count < renewals; count++) {
+            before = count == 0 ? threads.getCurrentThreadAllocatedBytes() : before;
+            events.clear();
+            advance(TTL_MS / 3);
+            final LeaseCommand renewal = transport.sent.remove(0);
+            assertTrue(renewal.requestId() != requestId);
+            requestId = renewal.requestId();
+            renewal.answer().onHeld(LeaseVerdict.RENEWED, Token.of(1, 1), 0, TTL_MS, TTL_MS);
+            engine.session().onHeard();
+            cycle();
+            assertTrue(events.get(0) == KeeperNews.RENEWED && machine.isConfirmed(nanos(nowMs + TTL_MS - 1)));
+        }
+        final long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        assertTrue(allocated < 8 * renewals, "less than any object for each: bytes=" + allocated);
     }
 
     private int queueAll() {

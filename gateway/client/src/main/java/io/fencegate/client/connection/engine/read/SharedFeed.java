@@ -100,6 +100,11 @@ public final class SharedFeed implements RecordFeed {
     }
 
     @Override
+    public boolean isComplete() {
+        return loop.locked(cursor, FetchCursor::isComplete);
+    }
+
+    @Override
     public RecordQueue take() {
         if (!pollBriefly(CallerWait.POLL_MAX_NS) || Thread.currentThread().isInterrupted()) {
             await(this::isReady);
