@@ -182,8 +182,8 @@ class Sync:
     def is_held(self, name: str) -> bool:
         return self.locks[name].is_held
 
-    def release(self, name: str) -> None:
-        self.locks[name].release()
+    def release(self, name: str, wait: bool = True) -> None:
+        self.locks[name].release(wait=wait)
 
     def read(self, name: str, bookmark: str = "start") -> list[Any]:
         return [[record.offset, record.payload.decode(), record.bookmark] for record in self.gate.read(name, bookmark)]
@@ -423,8 +423,8 @@ class Async:
     async def is_held(self, name: str) -> bool:
         return self.locks[name].is_held
 
-    async def release(self, name: str) -> None:
-        await self.locks[name].release()
+    async def release(self, name: str, wait: bool = True) -> None:
+        await self.locks[name].release(wait=wait)
 
     async def read(self, name: str, bookmark: str = "start") -> list[Any]:
         records = self.gate.read(name, bookmark)

@@ -16,7 +16,7 @@ import runtimes
 from harness import SCENARIOS
 from servers import Hosts, Servers, Up
 
-MODULES = ("scenarios", "closing", "outages", "jobs", "load", "pipelines", "recipes", "feeds")
+MODULES = ("scenarios", "closing", "outages", "jobs", "load", "pipelines", "recipes", "releases", "feeds")
 CONCURRENT_SCENARIOS = 2  # Most of them wait for a TTL or a timeout.
 
 

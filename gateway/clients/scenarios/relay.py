@@ -40,6 +40,7 @@ class Relay:
         self.unreachable = b""  # Acquires of this name fail, as if its partition were down.
         self.is_silent = False
         self.is_of_earlier_release = False
+        self.knows_settled = True
         self.hosts: list[int] = []  # The ports that FG.HOSTS reports. With the real ones, a client could go around.
         self.flowing = threading.Event()  # Requests wait while it is clear.
         self.flowing.set()
@@ -152,6 +153,8 @@ class Link:
             return [command, relay.servers.principal.encode(), relay.servers.secret.encode() if is_accepted else b"no"]
         if command == b"FG.ACQUIRE" and words[1] == relay.unreachable:
             return [b"ECHO", OUTAGE]
+        if command == b"FG.RELEASE" and words[-1] == b"SETTLED" and not relay.knows_settled:
+            return [*words[:-1], b"UNKNOWN"]
         if command == b"FG.HOSTS":
             return [b"FG.UNKNOWN"]
         if relay.is_of_earlier_release and command == b"FG.MULTIPLEX":

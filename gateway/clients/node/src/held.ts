@@ -1,5 +1,5 @@
 import type { Grant } from "./acquire.js";
-import { bytesOf, checkOffset, checkOptions, checkRange } from "./arguments.js";
+import { bytesOf, checkOffset, checkOptions, checkRange, checkType } from "./arguments.js";
 import { Batch, type Outcome } from "./batch.js";
 import { InDoubtError, LockLostError, OffsetMismatchError } from "./errors.js";
 import { Exchange } from "./exchange.js";
@@ -11,6 +11,8 @@ import { DAY_MS, now, waitAtMost, warn } from "./runtime.js";
 import { TTL_MIN_MS } from "./url.js";
 
 const SEND_BATCHES_MAX = 4;
+
+type ReleaseLease = (how: { isSettled: boolean; isAwaited: boolean }) => Promise<LockLostError | undefined>;
 
 /** A record's content. A string is stored as UTF-8. */
 export type Payload = string | Uint8Array;
@@ -27,7 +29,7 @@ export class HeldLock {
   readonly #grant: Grant;
   readonly #keeper: Keeper;
   readonly #isForJob: boolean;
-  readonly #releaseLease: () => Promise<LockLostError | undefined>;
+  readonly #releaseLease: ReleaseLease;
   #loss: LockLostError | undefined;
   /** It is created at its first use, because that is slow and most locks never need it. */
   #aborter: AbortController | undefined;
@@ -46,14 +48,11 @@ export class HeldLock {
   #isLossSeen = false;
   #hasDeleted = false;
   #mayHaveDelayedWrite = false;
+  /** The writes that are pending, have failed or were repeated. */
+  #unsettledWrites = 0;
 
   /** @internal */
-  constructor(
-    pool: Pool,
-    grant: Grant,
-    use: { isRenewed: boolean; isForJob: boolean },
-    releaseLease: () => Promise<LockLostError | undefined>,
-  ) {
+  constructor(pool: Pool, grant: Grant, use: { isRenewed: boolean; isForJob: boolean }, releaseLease: ReleaseLease) {
     this.#pool = pool;
     this.#grant = grant;
     this.#isForJob = use.isForJob;
@@ -235,11 +234,18 @@ export class HeldLock {
     this.checkNotLost();
   }
 
-  /** Awaits the writes, and releases the lock. It fails like `flush`, or else with a loss that no call has shown. */
-  release(): Promise<void> {
+  /**
+   * Awaits the writes, and releases the lock. It fails like `flush`, or else with a loss that no call has shown.
+   * With `wait: false` it does not await the sequencer, so it fails only with a loss that is known.
+   */
+  async release(options: { wait?: boolean } = {}): Promise<void> {
+    checkOptions(options, "wait");
+    const { wait = true } = options;
+    checkType("wait", wait, "boolean");
     const isFirst = this.#release === undefined;
     this.#release ??= this.#writes.then(async () => {
-      const lossAtRelease = await this.#end();
+      const ending = this.#end(wait);
+      const lossAtRelease = wait ? await ending : undefined;
       await this.#sending.at(-1);
       if (this.#sendFailure) {
         throw this.#sendFailure;
@@ -333,10 +339,14 @@ export class HeldLock {
     const end = now() + lease.ttlMs;
     const doubtDeadline = (): number => (this.loss ? 0 : Math.min(lease.deadline, end));
     const exchange = new Exchange(this.#pool, { isAtMostOnce, doubtDeadline });
+    this.#unsettledWrites++;
     try {
       await exchange.send(words);
     } catch (error) {
       throw this.#loseIfFatal(this.#failureOfWrite(error as Error, exchange.isInDoubt));
+    }
+    if (!exchange.wasRepeated) {
+      this.#unsettledWrites--;
     }
     this.#mayHaveDelayedWrite ||= exchange.isInDoubt && words[0] !== "FG.DELETE";
   }
@@ -379,11 +389,11 @@ export class HeldLock {
     }
   }
 
-  #end(): Promise<LockLostError | undefined> {
+  #end(isAwaited = true): Promise<LockLostError | undefined> {
     if (!this.#ending) {
       this.#keeper.checkExpiry();
       this.#keeper.stop();
-      this.#ending = this.#releaseLease();
+      this.#ending = this.#releaseLease({ isSettled: this.#unsettledWrites === 0 && !this.#loss, isAwaited });
       this.#onEnding?.();
     }
     return this.#ending;

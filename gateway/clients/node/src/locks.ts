@@ -73,6 +73,8 @@ export class Locks {
   readonly #held = new Set<HeldLock>();
   readonly #unfinished = new Set<Promise<unknown>>();
   readonly #turns = new Map<string, Limiter>();
+  /** The latest release of each name that is running in the background. */
+  readonly #unawaited = new Map<string, Promise<unknown>>();
   #acquiring = 0;
   #serial = 0;
   #outageUntil = 0;
@@ -134,6 +136,11 @@ export class Locks {
   }
 
   async #acquireInTurn(acquire: Acquire, isForJob: boolean): Promise<HeldLock> {
+    const releasing = this.#unawaited.get(acquire.name);
+    // A try that overtook the release would find the lock taken. Any other acquire may share its commit.
+    if (acquire.isTry && releasing) {
+      await acquire.cancellation.race(waitAtMost(releasing, Math.max(acquire.exchange.deadline - now(), 0)));
+    }
     const turns = await acquire.awaitTurn((kind) => this.#turnsOf(`${kind} ${acquire.name}`));
     this.#acquiring++;
     try {
@@ -188,12 +195,24 @@ export class Locks {
   }
 
   #keep(grant: Grant, use: { isRenewed: boolean; isForJob: boolean }, giveBack: () => void): HeldLock {
-    const held: HeldLock = new HeldLock(this.pool, grant, use, () => {
+    const held: HeldLock = new HeldLock(this.pool, grant, use, ({ isSettled, isAwaited }) => {
       this.#held.delete(held);
-      return this.#track(release(this.pool, grant, giveBack));
+      const released = this.#track(release(this.pool, grant, isSettled, giveBack));
+      if (!isAwaited) {
+        void this.#trackUnawaited(grant.name, released);
+      }
+      return released;
     });
     this.#held.add(held);
     return held;
+  }
+
+  async #trackUnawaited(name: string, released: Promise<unknown>): Promise<void> {
+    this.#unawaited.set(name, released);
+    await released;
+    if (this.#unawaited.get(name) === released) {
+      this.#unawaited.delete(name);
+    }
   }
 
   async #cancel(name: string, request: RequestId, giveBack: () => void): Promise<void> {

@@ -90,7 +90,7 @@ const operations = {
   trim: ({ name, before }) => locks.get(name).trim(before),
   delete: ({ name }) => locks.get(name).delete(),
   is_held: ({ name }) => locks.get(name).isHeld,
-  release: ({ name }) => locks.get(name).release(),
+  release: ({ name, wait }) => locks.get(name).release(wait === undefined ? undefined : { wait }),
   async read({ name, bookmark }) {
     const records = [];
     for await (const record of gate.read(name, { from: bookmark })) {

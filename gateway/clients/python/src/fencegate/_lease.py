@@ -36,6 +36,8 @@ class Lease:
         self.sends = Sends()
         self.has_deleted = False
         self.may_have_delayed_write = False
+        self.unsettled_writes = 0  # Those that are pending, have failed or were repeated.
+        self.is_release_awaited = True
         self.closed = Event()
         self.is_loss_seen = request.is_leader
         self.has_job = request.is_leader  # A job or a `with` block is running, and will release it.
@@ -120,13 +122,25 @@ class Lease:
         limit = min(self.pool.timeout, max(self.ttl, self.deadline - monotonic(), 1))
         exchange = Exchange(self.pool, monotonic() + limit, limit / 3)
         exchange.is_deadline_fixed = False
-        rest_ms = math.ceil((self.minimum_end - monotonic()) * 1000)
         try:
-            yield from exchange.send("FG.RELEASE", self.ticket, *(("AFTER", rest_ms) if rest_ms > 0 else ()))
+            yield from self._send_release(exchange)
         except LockLost as loss:
-            if not (exchange.was_repeated or self._loss):
+            if self.is_release_awaited and not (exchange.was_repeated or self._loss):
                 self._loss = (loss.verdict, loss.message)
                 self._listeners.clear()
+
+    def _send_release(self, exchange: Exchange) -> Operation[None]:
+        """A settled release lets the next holder skip the open, so nothing may be written under the ticket after it."""
+        rest_ms = math.ceil((self.minimum_end - monotonic()) * 1000)
+        if rest_ms <= 0 and not (self.unsettled_writes or self._loss):
+            try:
+                yield from exchange.send("FG.RELEASE", self.ticket, "SETTLED")
+            except FencegateError as error:
+                if error.verdict != "MALFORMED":  # A proxy of 0.5.0 does not know the option.
+                    raise
+            else:
+                return
+        yield from exchange.send("FG.RELEASE", self.ticket, *(("AFTER", rest_ms) if rest_ms > 0 else ()))
 
 
 def _log_loss(loss: LockLost) -> None:

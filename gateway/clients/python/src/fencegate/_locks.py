@@ -27,6 +27,7 @@ class Locks:
         self._leases: dict[Lease, Job] = {}  # With the function that gives back its request ID.
         self._waits: set[Task] = set()
         self._clean_ups: set[Task] = set()
+        self._unawaited: dict[str, Task] = {}  # The latest release of each name that is running in the background.
         self._closing = Event()
 
     def until_closed(self, operation: Operation[T]) -> Operation[T]:
@@ -38,6 +39,9 @@ class Locks:
         return (yield from self._reactor.as_member(self._waits, operation))
 
     def acquire(self, request: LockRequest) -> Operation[Lease]:
+        # A try that overtook the release would find the lock taken. Any other acquire may share its commit.
+        if request.timeout == 0 and (release := self._unawaited.get(request.name)):
+            yield from self.until_closed(_await_task(release, request.try_deadline or math.inf))
         lease, on_ended = yield from self.until_closed(self._acquirer.acquire(request))
         self._leases[lease] = on_ended
         self._reactor.spawn(self._keep(lease))
@@ -53,9 +57,17 @@ class Locks:
             yield batch.done, math.inf
         yield from _await_writes(lease, self._timeout)
         release = self._end(lease)
+        if release and not lease.is_release_awaited:
+            self._reactor.spawn(self._track_unawaited(lease.name, release))
         # A loss may be due to an outage. After a close, however, the process may exit next.
-        if release and (self._closing.is_set or not lease.loss()):
+        elif release and (self._closing.is_set or not lease.loss()):
             yield release.ended, math.inf
+
+    def _track_unawaited(self, name: str, release: Task) -> Operation[None]:
+        self._unawaited[name] = release
+        yield release.ended, math.inf
+        if self._unawaited.get(name) is release:
+            del self._unawaited[name]
 
     def release_all(self, leases: list[Lease]) -> Operation[None]:
         """Starts the releases in reverse order. None waits for another, so an outage delays them only once."""
@@ -143,6 +155,10 @@ def _renew(lease: Lease, deadline: float) -> Operation[None]:
         lease.lose(loss.verdict, loss.message)
     except FencegateError:
         pass  # The lease has recorded it, and the time of the next attempt.
+
+
+def _await_task(task: Task, deadline: float) -> Operation[None]:
+    yield task.ended, deadline
 
 
 def _await_writes(lease: Lease, limit: float) -> Operation[None]:

@@ -70,8 +70,12 @@ class HeldLock(BaseHeldLock):
         """Calls back once, on another thread or greenlet, if the lock is lost before it is released."""
         self._listen(_listener(callback))
 
-    def release(self) -> None:
-        """Releases the lock. Raises `LockLost` if it was lost, and neither a write nor `is_held` has shown that."""
+    def release(self, *, wait: bool = True) -> None:
+        """Releases the lock. Raises `LockLost` if it was lost, and neither a write nor `is_held` has shown that.
+
+        Without `wait`, it awaits the pending writes but not the sequencer, so it raises only a loss that is known.
+        """
+        self._lease.is_release_awaited = wait
         self.__exit__(None)
 
     def __enter__(self) -> "HeldLock":

@@ -157,6 +157,7 @@ def _write(lease: Lease, command: str, *arguments: Word, is_idempotent: bool = T
     exchange = Exchange(lease.pool)
     end = monotonic() + lease.ttl
     exchange.doubt_deadline = lambda: 0 if lease.loss() or lease.closed.is_set else min(lease.deadline, end)
+    lease.unsettled_writes += 1
     try:
         yield from exchange.send(command, lease.ticket, *arguments, is_idempotent=is_idempotent)
     except FencegateError as error:
@@ -164,6 +165,8 @@ def _write(lease: Lease, command: str, *arguments: Word, is_idempotent: bool = T
     except Exception:
         on_interrupted(lease)
         raise
+    if not exchange.was_repeated:
+        lease.unsettled_writes -= 1
     return exchange.in_doubt
 
 

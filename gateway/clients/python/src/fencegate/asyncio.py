@@ -77,8 +77,12 @@ class HeldLock(BaseHeldLock):
         """Calls back once, on the running event loop, if the lock is lost before it is released. It may be async."""
         self._listen(_listener(callback))
 
-    async def release(self) -> None:
-        """Releases the lock. Raises `LockLost` if it was lost, and neither a write nor `is_held` has shown that."""
+    async def release(self, *, wait: bool = True) -> None:
+        """Releases the lock. Raises `LockLost` if it was lost, and neither a write nor `is_held` has shown that.
+
+        Without `wait`, it awaits the pending writes but not the sequencer, so it raises only a loss that is known.
+        """
+        self._lease.is_release_awaited = wait
         await self.__aexit__(None)
 
     async def __aenter__(self) -> "HeldLock":
