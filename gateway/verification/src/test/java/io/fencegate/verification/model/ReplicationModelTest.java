@@ -28,7 +28,8 @@ class ReplicationModelTest {
     private static final List<Bounded> CONFIGURATIONS = List.of(
             new Bounded(ofWrites(2, 2, 0), 2_596),
             new Bounded(new ReplicationBounds(List.of("write", "open", "read"), 2, 2, 1, 0), 60_251),
-            new Bounded(ofWrites(3, 2, 1), 60_237));
+            new Bounded(ofWrites(3, 2, 1), 60_237),
+            new Bounded(ofRounds(2, 2, 0), 16_579));
 
     private static final List<Rule> RULES = List.of(
             new Rule("vote term of a confirmation", "NothingLost", ofWrites(2, 1, 0)),

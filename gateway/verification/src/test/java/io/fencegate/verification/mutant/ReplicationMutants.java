@@ -23,11 +23,11 @@ final class ReplicationMutants {
                     300,
                     Patch.body(STATE + "LeaderRules", "onRequests", "{ }")),
             Mutant.replicated(
-                    "a deposed leader counts a round that nobody has answered",
+                    "a read waits for its record but for no round",
                     "S5",
-                    45,
+                    9,
                     300,
-                    Patch.body("io.fencegate.cluster.rules.Rounds", "confirmed", "{ return started; }")),
+                    Patch.body("io.fencegate.replica.log.BatchPublisher", "requestReadBarrier", "{ return 0L; }")),
             Mutant.replicated(
                     "a rolled-back member ignores what its peers remember",
                     "S5",

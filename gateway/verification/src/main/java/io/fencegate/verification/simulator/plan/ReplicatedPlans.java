@@ -46,6 +46,9 @@ public final class ReplicatedPlans {
             addSlowDisk(random.between(SECOND_NS, endNs), random, stimuli);
         }
         LogPlans.add(seed, true, endNs, stimuli);
+        if (Math.floorMod(seed, 10) == 9) {
+            beginWithStaleReads(stimuli);
+        }
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
         return new Plan(seed, settings, List.copyOf(stimuli));
     }
@@ -69,6 +72,25 @@ public final class ReplicatedPlans {
         }
         // Faults stop after the last stimulus.
         stimuli.add(draw(StimulusKind.READ, atNs + 4 * SECOND_NS, random));
+    }
+
+    /**
+     * A holder moves to the successor and writes, while another client reads at the deposed leader. All else is postponed,
+     * because a response that waits at that leader would hold up the reads.
+     */
+    private static void beginWithStaleReads(final List<Stimulus> stimuli) {
+        final long isolatedNs = 3 * SECOND_NS;
+        final long endNs = 7 * SECOND_NS;
+        stimuli.replaceAll(other -> other.atNs() == 0
+                ? other
+                : new Stimulus(other.atNs() + endNs, other.kind(), other.who(), other.resource(), other.amount()));
+        stimuli.add(new Stimulus(isolatedNs - SECOND_NS / 2, StimulusKind.WRITE, 0, 0, 1));
+        stimuli.add(new Stimulus(isolatedNs, StimulusKind.ISOLATE_LEADER, 0, 0, endNs - isolatedNs));
+        stimuli.add(new Stimulus(isolatedNs, StimulusKind.BREAK_CONNECTION, 0, 0, 0));
+        for (long atNs = isolatedNs + SECOND_NS / 2; atNs < endNs; atNs += SECOND_NS / 4) {
+            stimuli.add(new Stimulus(atNs, StimulusKind.WRITE, 0, 0, 1));
+            stimuli.add(new Stimulus(atNs, StimulusKind.READ, 1, 0, 0));
+        }
     }
 
     /** The members see each other's logs grow after the snapshot, and again while one of them is cut off. */
