@@ -64,6 +64,19 @@ def nothing_follows_a_failed_send_until_the_flush(run: Run) -> None:
     equal(client.payloads(name), ["a", "b", "c"])
 
 
+@scenario_with(("asyncio", "node"))  # Their drivers make the calls in order.
+def flush_lets_no_queued_write_follow_a_failed_send(run: Run) -> None:
+    relay, client = run.relayed_client()
+    name = run.name
+    client.call("lock", name)
+    relay.delays[APPEND] = 0.5
+    client.call("send", name, payloads=[TOO_LARGE])
+    queued = [client.start("write", name, payloads=["late"]), client.start("trim", name, before=0)]
+    equal(client.error("flush", name), "InvalidRequest")
+    equal([client.failure(call) for call in queued], ["InvalidRequest"] * 2)
+    equal(client.call("write", name, payloads=["next"]), 0)
+
+
 @scenario
 def release_reports_sends_in_doubt(run: Run) -> None:
     relay, client = run.relayed_client("&timeout=1s")

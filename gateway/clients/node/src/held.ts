@@ -174,11 +174,10 @@ export class HeldLock {
   async flush(): Promise<void> {
     await this.#sending.at(-1);
     const failure = this.#sendFailure;
-    // The failure stays until every batch after the failed one has been dropped.
-    if (this.#sending.length === 0) {
-      this.#sendFailure = undefined;
-    }
     if (failure) {
+      // It stays until every write that was queued after the failed one has been dropped.
+      await this.#writes;
+      this.#sendFailure = undefined;
       throw failure;
     }
   }
@@ -281,6 +280,9 @@ export class HeldLock {
 
   #enqueue<T>(write: () => Promise<T>): Promise<T> {
     this.#checkNotReleased();
+    if (this.#sendFailure) {
+      this.#checkWritable();
+    }
     this.#newest = undefined;
     const written = this.#writes.then(write);
     this.#writes = written.catch(() => undefined);

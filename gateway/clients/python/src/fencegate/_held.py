@@ -86,7 +86,8 @@ class BaseHeldLock:
         if (failure := lease.sends.failure) and not lease.is_inherited:
             raise copy.copy(failure)
         lease.check_held()
-        return self._await_stored(lease.sends.add(data, self._start_sending))
+        batch = lease.sends.add(data, self._start_sending)
+        return self._await_sends(_writes.await_stored(batch)) if batch else None
 
     def _start_sending(self, batch: Batch) -> None:
         """If the reactor has stopped, the batch stays queued, and the next flush fails."""
@@ -95,12 +96,13 @@ class BaseHeldLock:
 
     def _flush(self) -> Call[None] | None:
         """Returns the wait for the records that were sent, if any are pending. `_raise_send_failure` must follow."""
-        return None if self._lease.is_inherited else self._await_stored(self._lease.sends.newest())
-
-    def _await_stored(self, batch: Batch | None) -> Call[None] | None:
-        if not batch:
+        lease = self._lease
+        if lease.is_inherited or not (lease.sends.newest() or (lease.sends.failure and lease.writing.holders)):
             return None
-        return Call(_writes.await_stored(batch), error_of_failure=partial(_writes.error_of_failure, self._lease))
+        return self._await_sends(_writes.flush(lease))
+
+    def _await_sends(self, wait: Operation[None]) -> Call[None]:
+        return Call(wait, error_of_failure=partial(_writes.error_of_failure, self._lease))
 
     def _raise_send_failure(self) -> None:
         if not self._lease.is_inherited and (failure := self._lease.sends.take_failure()):
@@ -121,7 +123,7 @@ class BaseHeldLock:
 
     def _queue(self, write: Operation[T]) -> Call[T]:
         lease = self._lease
-        lease.check_held()
+        _writes.check_writable(lease)
         lease.sends.close_newest()
         return Call(
             write,

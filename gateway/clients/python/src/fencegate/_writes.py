@@ -19,13 +19,13 @@ def in_order(lease: Lease, write: Operation[T]) -> Operation[T]:
     lease.open_batch = None
     yield from lease.writing.acquire()
     try:
-        _check_writable(lease)
+        check_writable(lease)
         return (yield from write)
     finally:
         lease.writing.release()
 
 
-def _check_writable(lease: Lease) -> None:
+def check_writable(lease: Lease) -> None:
     lease.check_held()
     if failure := lease.sends.failure:  # The write would follow a gap.
         raise copy.copy(failure)
@@ -50,7 +50,7 @@ def append_with_others(lease: Lease, payloads: list[bytes]) -> Operation[int]:
         if not batch.is_started:
             yield from _store(lease, batch)
         if _must_split(batch):
-            _check_writable(lease)
+            check_writable(lease)
             return (yield from append(lease, payloads, None))
     finally:
         lease.writing.release()
@@ -79,10 +79,19 @@ def await_stored(batch: Batch) -> Operation[None]:
     yield batch.done, inf
 
 
+def flush(lease: Lease) -> Operation[None]:
+    """After a failure it also waits until the writes that were queued behind that have been dropped."""
+    if batch := lease.sends.newest():
+        yield batch.done, inf
+    if lease.sends.failure:
+        yield from lease.writing.acquire()
+        lease.writing.release()
+
+
 def _store(lease: Lease, batch: Batch) -> Operation[None]:
     batch.is_started = True
     try:
-        _check_writable(lease)
+        check_writable(lease)
         offset = yield from append(lease, list(chain.from_iterable(batch.parts)), None)
         batch.offsets = list(accumulate(map(len, batch.parts), initial=offset))
     except (FencegateError, RuntimeError) as error:
@@ -104,7 +113,7 @@ def _store_singly(lease: Lease, batch: Batch) -> Operation[Exception | None]:
     """Returns the error at which it has stopped."""
     try:
         for payloads in batch.parts:
-            _check_writable(lease)
+            check_writable(lease)
             yield from append(lease, payloads, None)
     except (FencegateError, RuntimeError) as error:
         return error
