@@ -107,7 +107,11 @@ final class LoginAdapter implements ControlledFragmentHandler, StreamLogins.Atte
 
     private void refuse(final Verdict verdict, final int templateId) {
         publisher.putRefused(verdict, templateId);
-        logins.onRefused(verdict, attempt.claimed());
+        logins.onRefused(verdict);
+        // A client learns from a first refusal that it has to log in, which is no failed login.
+        if (attempt.state() == LoginAttempt.State.REFUSED) {
+            logins.onFailed(verdict, attempt.claimed());
+        }
     }
 
     /** Returns the message's template ID, or 0 if its schema or version is unknown. */

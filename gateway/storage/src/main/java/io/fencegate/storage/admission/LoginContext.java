@@ -51,7 +51,11 @@ public final class LoginContext implements StreamLogins {
         counters.countClientRefused(Verdict.SESSION_LIMIT);
     }
 
-    void onRefused(final Verdict verdict, final Principal claimed) {
-        counters.onLoginRefused(verdict, claimed);
+    void onRefused(final Verdict verdict) {
+        counters.countLoginRefused(verdict);
+    }
+
+    void onFailed(final Verdict verdict, final Principal claimed) {
+        counters.logLoginFailed(verdict, claimed);
     }
 }

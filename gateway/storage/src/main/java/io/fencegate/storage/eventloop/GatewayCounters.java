@@ -203,9 +203,13 @@ public final class GatewayCounters implements CheckpointCounters, EventLoopCount
         set(GatewayCounter.SESSIONS_RELAYED_MAX, countMax);
     }
 
-    /** Counts and logs a refused login. Unlike {@link #count(Verdict)}, any thread may call it. */
-    public void onLoginRefused(final Verdict verdict, final Principal claimed) {
+    /** Counts a refused login. Unlike {@link #count(Verdict)}, any thread may call it. */
+    public void countLoginRefused(final Verdict verdict) {
         responses[verdict.code()].increment();
+    }
+
+    /** Logs a login that has failed for good. Any thread may call it. */
+    public void logLoginFailed(final Verdict verdict, final Principal claimed) {
         refusalLog.audit().onLoginRefused(System.currentTimeMillis(), verdict.name(), claimed, "gateway");
     }
 
