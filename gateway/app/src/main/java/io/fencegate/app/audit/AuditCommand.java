@@ -38,8 +38,8 @@ import picocli.CommandLine.Option;
             "  $ fencegate audit --url fencegate+tls://a,b,c --prefix orders/ --bookmark-file orders.bookmark",
             "",
             "Exit codes: 0 success; 1 the answer has a gap, or retention prevents the check against a checkpoint;"
-                    + " with --url, also a refusal; 2 invalid usage, or no journal; 3 with --url, no response; 4 the journal is damaged, violates a fencing rule or does"
-                    + " not match the checkpoint."
+                    + " with --url, also a refusal; 2 invalid usage, or no journal; 3 with --url, no response;"
+                    + " 4 the journal is damaged, violates a fencing rule or does not match the checkpoint."
         })
 public final class AuditCommand extends JournalDirectoryCommand {
     @Option(
