@@ -25,7 +25,7 @@ public final class FeedScan implements AutoCloseable {
     private static final int STEP_LENGTH = 512 << 10;
 
     /** A lookup, which may visit every segment's index, counts as this many bytes. */
-    private static final int LOOKUP_LENGTH = 4096;
+    private static final int LOOKUP_LENGTH = 32 << 10;
 
     private static final int SUSPENDED_MAX = 8192;
     private static final long NO_SCAN = 0;
