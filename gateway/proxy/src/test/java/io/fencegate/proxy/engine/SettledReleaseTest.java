@@ -39,6 +39,8 @@ class SettledReleaseTest {
     void write() {
         first = lock();
         here.append(first.ticket(), 0, "a").value();
+        // An acquire opens if its read is slow, as the first one on a connection may be.
+        assertEquals(List.of("a"), here.texts(name));
     }
 
     @AfterEach

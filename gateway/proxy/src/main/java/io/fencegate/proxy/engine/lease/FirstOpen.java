@@ -20,6 +20,8 @@ import java.util.function.Consumer;
  * settled release it only reads the next offset, and leaves the open to the first append.
  */
 final class FirstOpen extends Task {
+    private static final int READ_TIMEOUT_DIVISOR = 10;
+
     private final Leases leases;
     private final SealRetry retry;
     private final Consumer<Long> success;
@@ -51,33 +53,31 @@ final class FirstOpen extends Task {
     }
 
     void start() {
-        final long deadlineNs = context.nowNs() + context.callTimeoutNs;
         // The fence of a resource without a record is raised at once, because the gateway may reclaim the old one.
         if (!Marks.hasRecord(mark)
                 || !leases.session.client.gatewayLink(grant.resource()).isValid(mark)) {
-            open(deadlineNs);
+            open();
             return;
         }
         final NextOffsetCall read = new NextOffsetCall(
-                leases.session.background,
-                grant.resource(),
-                new Callbacks<>(nextOffset -> onNextOffset(nextOffset, deadlineNs), unread -> open(deadlineNs)));
+                leases.session.background, grant.resource(), new Callbacks<>(this::onNextOffset, unread -> open()));
+        // The gateway may serve writers while it refuses or delays readers.
+        read.deadlineNs = read.startNs + context.callTimeoutNs / READ_TIMEOUT_DIVISOR;
         call = read;
         read.start();
     }
 
-    private void onNextOffset(final long nextOffset, final long deadlineNs) {
+    private void onNextOffset(final long nextOffset) {
         if (nextOffset == 0) {
-            open(deadlineNs);
+            open();
         } else {
             leases.writers.onMarked(grant, mark, nextOffset);
             success.accept(nextOffset);
         }
     }
 
-    private void open(final long deadlineNs) {
+    private void open() {
         final OpenCall open = new OpenCall(leases.session, grant, success, this::onRefused);
-        open.deadlineNs = deadlineNs;
         call = open;
         leases.writers.submitFirst(open, hasMarks);
     }
@@ -125,6 +125,6 @@ final class FirstOpen extends Task {
     private void onRenewed(final Renewed renewed, final long sentNs) {
         grant = Ticket.parse(renewed.ticket());
         confirmedUntilNs = sentNs + TimeUnit.MILLISECONDS.toNanos(renewed.remainingMs());
-        open(context.nowNs() + context.callTimeoutNs);
+        open();
     }
 }
