@@ -71,6 +71,8 @@ class AuditUrlTest {
         final String audit = "audit --payloads --url " + url();
         final String continued = audit + " --bookmark-file " + file("bookmark");
         write("a", "first\n");
+        InProcess.unread((continued + " --start first").split(" "));
+        assertTrue(Files.exists(file("bookmark")), "the start is stored before the first row is printed");
         assertEquals(List.of("a 0  first"), rowsOf(succeed(continued)));
         final String bookmark = Files.readString(file("bookmark"));
 

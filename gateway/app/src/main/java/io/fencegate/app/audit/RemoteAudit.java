@@ -91,6 +91,10 @@ final class RemoteAudit {
         try (FencegateConnection gate = FencegateConnection.connect(servers);
                 Feed feed = gate.feed(prefix, from);
                 ShutdownSignal shutdown = ShutdownSignal.install()) {
+            if (bookmarkFile != null) {
+                // A run that is killed before its next save must not leave first or next to be resolved again.
+                bookmarkFile.save(feed.start());
+            }
             final boolean isCaughtUp;
             try {
                 isCaughtUp = print(feed, isFollowing, timeoutNs, shutdown, rows, progress);

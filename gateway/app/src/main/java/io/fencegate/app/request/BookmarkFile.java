@@ -26,7 +26,7 @@ public final class BookmarkFile<B> {
     private final Terminal terminal;
     private final Function<String, B> parser;
     private B saved;
-    private long checkedNs = System.nanoTime();
+    private long checkedNs = System.nanoTime() - INTERVAL_NS;
 
     /** Reads the file if it exists. Fails now, before any record is printed, if it could not be replaced. */
     public BookmarkFile(final Path file, final Terminal terminal, final Function<String, B> parser) {
@@ -69,7 +69,7 @@ public final class BookmarkFile<B> {
         return saved;
     }
 
-    /** Saves a few times a second. */
+    /** Saves at the first call, and then a few times a second. */
     public void saveIfDue(final Supplier<B> reached) {
         if (System.nanoTime() - checkedNs >= INTERVAL_NS) {
             save(reached.get());

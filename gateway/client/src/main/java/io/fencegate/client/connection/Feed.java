@@ -24,15 +24,26 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Feed implements AutoCloseable {
     private final FeedTask task;
+    private final FeedBookmark start;
 
     Feed(final ClientLoop loop, final String prefix, final FeedBookmark from) {
         task = new FeedTask(loop, prefix, from);
         try {
-            task.start();
+            start = task.start();
         } catch (final RuntimeException | Error failure) {
             task.close();
             throw failure;
         }
+    }
+
+    /**
+     * Returns the place at which the feed began. {@link FeedBookmark#FIRST} and {@link FeedBookmark#NEXT} mean another
+     * place each time, so after one of those store this before the first page.
+     *
+     * @return the bookmark before the first page
+     */
+    public FeedBookmark start() {
+        return start;
     }
 
     /**

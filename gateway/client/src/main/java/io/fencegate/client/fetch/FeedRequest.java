@@ -29,6 +29,9 @@ final class FeedRequest extends LinkRequest {
     private int readyCount;
     private int length;
 
+    /** Before the first record. It has a special position until the gateway has resolved that. */
+    private Mark markStart;
+
     /** After the last response. */
     private Mark mark;
 
@@ -49,6 +52,7 @@ final class FeedRequest extends LinkRequest {
     FeedRequest(final Partition partition, final String prefix, final Mark from, final int countMax) {
         this.partition = partition;
         this.prefix = prefix.getBytes(StandardCharsets.UTF_8);
+        markStart = from;
         mark = from;
         markReady = from;
         countLeft = countMax;
@@ -73,6 +77,7 @@ final class FeedRequest extends LinkRequest {
         countLeft -= response.count();
         length += response.entries().capacity();
         mark = response.mark();
+        markStart = markStart.position() < 0 ? mark : markStart;
         positionEnd = response.positionEnd();
         positionTarget = isStarted() ? positionTarget : positionEnd;
         isPartial = response.isPartial();
@@ -106,6 +111,10 @@ final class FeedRequest extends LinkRequest {
     /** Returns whether the gateway has accepted the start. */
     boolean isStarted() {
         return positionTarget != END_UNKNOWN;
+    }
+
+    Mark markStart() {
+        return markStart;
     }
 
     boolean hasRecords() {

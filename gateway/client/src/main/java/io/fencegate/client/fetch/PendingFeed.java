@@ -80,6 +80,12 @@ public final class PendingFeed {
         return !partitions.isEmpty() && partitions.stream().allMatch(FeedRequest::isStarted);
     }
 
+    /** Returns the bookmark before the first page of a feed that has started. */
+    public FeedBookmark start() {
+        return FeedBookmark.of(FeedPosition.of(
+                prefix, partitions.stream().map(FeedRequest::markStart).toList()));
+    }
+
     /** Returns whether the next page has records. */
     public boolean hasRecords() {
         return isStarted() && partitions.stream().anyMatch(FeedRequest::hasRecords);

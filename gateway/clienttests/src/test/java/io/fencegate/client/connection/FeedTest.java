@@ -92,6 +92,7 @@ class FeedTest {
             kit.startGateway();
             write(gate, "restart/a", "2");
             assertEquals(List.of("restart/a 2=2"), describe(take(feed, 1)));
+            assertEquals(List.of("restart/a 1=1", "restart/a 2=2"), describe(read(gate, "restart/", feed.start())));
         }
     }
 

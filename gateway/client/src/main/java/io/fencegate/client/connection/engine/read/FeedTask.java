@@ -33,8 +33,8 @@ public final class FeedTask implements Task {
         feed = new PendingFeed(prefix, from, Integer.MAX_VALUE);
     }
 
-    /** Starts the feed, and waits until the gateways have accepted its bookmark, or throws why not. */
-    public void start() {
+    /** Starts the feed, and waits until the gateways have accepted its bookmark. Returns its place, or throws. */
+    public FeedBookmark start() {
         loop.checkGateway();
         loop.add(this);
         final PatientClock clock = new PatientClock(System.nanoTime());
@@ -46,7 +46,10 @@ public final class FeedTask implements Task {
                 throw loop.locked(feed, PendingFeed::unreachable);
             }
         }
-        loop.update(this::checkUsable);
+        return loop.locked(() -> {
+            checkUsable();
+            return feed.start();
+        });
     }
 
     /** Returns the next page as soon as it has records or is the first that is caught up, or else after the wait. */
