@@ -34,9 +34,11 @@ final class JobOptions {
                     + " async, async-synced, threads, threads-synced,"
                     + " write, starts, paced, slow-synced, one-core, write-tls, async-tls, own-locks,"
                     + " contended, contended-synced,"
-                    + " connect, cli, idle. On three hosts: replicated, or some of idle, everyday, everyday-update,"
-                    + " write, read, single-call, cycle, update, no-wait, new-cycle, new-update, new-no-wait, cost,"
-                    + " async and large, each followed by -replicated.")
+                    + " connect, cli, idle. On three hosts: replicated, or some of idle-replicated,"
+                    + " everyday-replicated, everyday-update-replicated, write-replicated, read-replicated,"
+                    + " single-call-replicated, cycle-replicated, update-replicated, no-wait-replicated,"
+                    + " new-cycle-replicated, new-update-replicated, new-no-wait-replicated, cost-replicated,"
+                    + " async-replicated, large-replicated.")
     private List<String> jobs;
 
     @Option(
