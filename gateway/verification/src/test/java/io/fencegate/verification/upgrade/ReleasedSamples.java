@@ -57,8 +57,9 @@ abstract class ReleasedSamples {
         final Stream<String> audit = Stream.of("audit", "--format=csv", journal.toString());
         final Programs.Result result =
                 Programs.attempt("", Stream.concat(audit, Stream.of(options)).toArray(String[]::new));
-        final long positionFirst = Long.parseLong(expected.get(1).split(",")[0]);
-        assertEquals(positionFirst > 1 ? 1 : 0, result.exitCode(), result.err());
+        final boolean isWhole = expected.stream().anyMatch(line -> line.startsWith("1,"));
+        assertEquals(isWhole ? 0 : 1, result.exitCode(), result.err());
+        final long positionFirst = isWhole ? 1 : positionFirst(result.err());
         final List<String> found = result.out()
                 .lines()
                 .filter(line -> !line.contains(",gap,"))
@@ -68,6 +69,11 @@ abstract class ReleasedSamples {
 
         assertEquals(expected, found, journal.toString());
         Programs.fencegate("", "audit", "--verify", journal.toString());
+    }
+
+    /** Returns the first position that retention has left, from an audit's notice. */
+    private static long positionFirst(final String notices) {
+        return Long.parseLong(notices.replaceFirst("(?s).*positionFirst=(\\d+).*", "$1"));
     }
 
     /** Repeats each recorded command, and compares each field that the release printed; others may have been added. */
