@@ -395,7 +395,9 @@ export class HeldLock {
     if (!this.#ending) {
       this.#keeper.checkExpiry();
       this.#keeper.stop();
-      this.#ending = this.#releaseLease({ isSettled: this.#unsettledWrites === 0 && !this.#loss, isAwaited });
+      // The proxy may not know of a deletion, and would tell the next holder that a record keeps the fence.
+      const isSettled = this.#unsettledWrites === 0 && !this.#hasDeleted && !this.#loss;
+      this.#ending = this.#releaseLease({ isSettled, isAwaited });
       this.#onEnding?.();
     }
     return this.#ending;

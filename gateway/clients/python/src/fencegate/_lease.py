@@ -132,7 +132,8 @@ class Lease:
     def _send_release(self, exchange: Exchange) -> Operation[None]:
         """A settled release lets the next holder skip the open, so nothing may be written under the ticket after it."""
         rest_ms = math.ceil((self.minimum_end - monotonic()) * 1000)
-        if rest_ms <= 0 and not (self.unsettled_writes or self._loss):
+        # The proxy may not know of a deletion, and would tell the next holder that a record keeps the fence.
+        if rest_ms <= 0 and not (self.unsettled_writes or self.has_deleted or self._loss):
             try:
                 yield from exchange.send("FG.RELEASE", self.ticket, "SETTLED")
             except FencegateError as error:

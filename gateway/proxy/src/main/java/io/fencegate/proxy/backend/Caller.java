@@ -68,7 +68,7 @@ public interface Caller {
 
     /**
      * Like {@link #release} without a delay, for a holder that vouches for its ticket: nobody else has had it, each write
-     * with it was sent once and succeeded, and none will follow. The next holder may then skip the open.
+     * with it was sent once, succeeded and was no deletion, and none will follow. The next holder may then skip the open.
      */
     void releaseSettled(String ticket, Result<Void> result);
 
