@@ -37,6 +37,14 @@ final class Recipes {
         }
     }
 
+    /** Returns once the record is stored, without waiting for the release. */
+    static void markPaid(FencegateConnection gate) throws Exception {
+        try (var held = gate.mutex("orders").acquire()) {
+            held.write("paid".getBytes());
+            held.closeInBackground(); // the close() at the end of the block then does nothing
+        }
+    }
+
     /** Works on whichever of eight shards is free. */
     static void workOnShard(FencegateConnection gate) throws Exception {
         try (var permit = gate.semaphore("workers", 8).acquire()) {

@@ -59,6 +59,14 @@ class RecipesTest {
     }
 
     @Test
+    void aLockIsFreeAgainAfterAnUnlockThatDoesNotWait(EmbeddedFencegate fencegate) throws Exception {
+        var gate = fencegate.connect();
+        Recipes.markPaid(gate);
+        Recipes.markPaid(gate);
+        assertEquals("paid", last(fencegate.connect(), "orders"));
+    }
+
+    @Test
     void aNameStaysWithItsFirstOwner(EmbeddedFencegate fencegate) throws Exception {
         var gate = fencegate.connect();
         assertTrue(Recipes.claim(gate, "admin", "account-1"));
