@@ -27,7 +27,7 @@ class OpenAndWriteModelTest {
     void theInvariantsHoldInEveryState() throws IOException, InterruptedException {
         final TlcResult result = check(Durability.DISK, "nothing");
         assertEquals(TlcResult.HOLDS, result.exitCode(), result.output());
-        assertEquals(12_319, result.distinctStates(), result.output());
+        assertEquals(33_722, result.distinctStates(), result.output());
     }
 
     @ParameterizedTest
