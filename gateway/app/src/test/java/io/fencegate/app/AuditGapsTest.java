@@ -119,7 +119,7 @@ class AuditGapsTest {
     }
 
     @Test
-    void aBackupReachesTheTimeAtWhichItWasMade() throws IOException {
+    void aBackupReachesItsLastRecordAndNotTheTimeInItsManifest() throws IOException {
         final Path idle = directory.resolve("idle");
         try (SampleJournal sample = new SampleJournal(idle, 1 << 20, 64 << 10)) {
             sample.at(Instant.parse("2020-01-01T00:00:00Z"));
@@ -127,7 +127,9 @@ class AuditGapsTest {
         }
         JournalBackup.run(idle, directory.resolve("backups"), progress -> {});
 
-        audit(directory.resolve("backups"), 0, "--since 2021-01-01 --until 2022-01-01");
+        final InProcess later = audit(directory.resolve("backups"), 1, "--since 2021-01-01 --until 2022-01-01");
+        assertTrue(later.out().contains("NOT_REACHED"), later.out());
+        audit(directory.resolve("backups"), 0, "--until 2019-01-01");
     }
 
     /** Removes the first hour and a part of the second, and returns the first position that is left. */

@@ -192,12 +192,12 @@ final class FileQuery {
         if (position == 1 && !selection.times().isGiven()) {
             return;
         }
-        final JournalEnd end = JournalEnd.of(journal, isCopy);
-        if (end.kind() == null) {
+        final Optional<String> kind = JournalEnd.kindOfCopy(journal, isCopy);
+        if (kind.isEmpty()) {
             return;
         }
         final LastRecord last = LastRecord.of(journal, isCopy);
-        final long timeNs = Math.max(end.timeNs(), last.timeNs());
+        final long timeNs = last.timeNs();
         final boolean hasPosition = last.position() >= position;
         final boolean hasTime = timeNs >= selection.times().latestNamedNs();
         if (!(hasPosition && (hasTime || hasLastPosition)
@@ -207,7 +207,7 @@ final class FileQuery {
                     last.position() + 1,
                     0,
                     timeNs,
-                    "this " + end.kind() + " ends before the range does, and the cluster may have later records:"
+                    "this " + kind.get() + " ends before the range does, and the cluster may have later records:"
                             + " positionLast=" + last.position() + " time=" + Instant.ofEpochSecond(0, timeNs)));
         }
     }

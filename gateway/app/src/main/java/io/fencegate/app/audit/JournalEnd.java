@@ -3,34 +3,31 @@ package io.fencegate.app.audit;
 import io.fencegate.cluster.membership.Membership;
 import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalRole;
-import io.fencegate.journal.backup.Manifest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 
-/**
- * What the end of a journal's files says about later records.
- *
- * @param kind what the files are if later records may exist elsewhere, such as "backup"; otherwise null
- * @param timeNs the time at which they were known to be current, or {@link Long#MIN_VALUE}
- */
-record JournalEnd(String kind, long timeNs) {
-    /** Examines an intact journal or backup. */
-    static JournalEnd of(final Path journal, final boolean isCopy) {
+/** Finds out whether a journal's files may lack later records. Stateless. */
+final class JournalEnd {
+    private JournalEnd() {}
+
+    /**
+     * Returns what the files are, such as "backup", if later records may exist elsewhere. Such files are known to reach
+     * only their last record. The time in a backup's manifest is no help, because it is taken after the copy.
+     */
+    static Optional<String> kindOfCopy(final Path journal, final boolean isCopy) {
         try {
-            final Path parent = journal.toRealPath().getParent();
             if (JournalBackup.isBackup(journal)) {
-                return new JournalEnd(
-                        "backup",
-                        TimeUnit.MILLISECONDS.toNanos(Manifest.read(parent).timeMs()));
+                return Optional.of("backup");
             }
             final JournalRole role = JournalRole.of(journal);
             if (role.clusterId().isPresent() && !isCopy) {
-                return new JournalEnd(hasPeersElsewhere(parent) ? "member's journal" : null, Long.MIN_VALUE);
+                final Path member = journal.toRealPath().getParent();
+                return hasPeersElsewhere(member) ? Optional.of("member's journal") : Optional.empty();
             }
-            return new JournalEnd(isCopy || !role.equals(JournalRole.SINGLE) ? "copy" : null, Long.MIN_VALUE);
+            return isCopy || !role.equals(JournalRole.SINGLE) ? Optional.of("copy") : Optional.empty();
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
         }
