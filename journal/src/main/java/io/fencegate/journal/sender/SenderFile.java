@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores the arrays of a {@link SenderTable} in a {@code trimmed} file, between its resources and its summary. Earlier
@@ -24,6 +26,8 @@ import java.util.zip.CRC32C;
  * </pre>
  */
 final class SenderFile {
+    private static final Logger LOGGER = LoggerFactory.getLogger(SenderFile.class);
+
     /** "FENCESN1". */
     private static final long MAGIC = 0x314E5345434E4546L;
 
@@ -79,7 +83,11 @@ final class SenderFile {
                 array.clear();
                 array.growTo((int) size);
             }
-            return readWords(channel, offset, arrays) == footer.getLong();
+            final boolean isIntact = readWords(channel, offset, arrays) == footer.getLong();
+            if (!isIntact) {
+                LOGGER.warn("the senders of removed records are damaged, and count as unknown: file={}", trimmed);
+            }
+            return isIntact;
         }
     }
 
