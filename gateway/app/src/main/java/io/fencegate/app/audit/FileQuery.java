@@ -60,6 +60,8 @@ final class FileQuery {
             if (isDamagedBackup) {
                 report(new Gap(Gap.Reason.DAMAGED, 1, 0, Gap.NO_TIME, "the backup differs from its manifest"));
             }
+            // Before the scan, so that records which arrive after it cannot close the range.
+            final Optional<Gap> afterEnd = isFollowing || isDamagedBackup ? Optional.empty() : findGapAfterEnd();
             // In this order, what retention removes during the search counts as removed.
             final Optional<Positions> found = selection
                     .times()
@@ -68,9 +70,7 @@ final class FileQuery {
             found.ifPresent(positions ->
                     printRetained(Math.max(first, positions.first()), Math.min(selection.to(), positions.last())));
             reportUnknownSenders();
-            if (!isFollowing && !isDamagedBackup) {
-                checkEnd();
-            }
+            afterEnd.ifPresent(this::report);
         } finally {
             progress.erase();
             rows.flush();
@@ -186,30 +186,25 @@ final class FileQuery {
     }
 
     /** A backup, a copy or a member's journal must reach each limit that the query names. */
-    private void checkEnd() {
+    private Optional<Gap> findGapAfterEnd() {
+        final TimeOptions times = selection.times();
         final boolean hasLastPosition = selection.to() < Long.MAX_VALUE;
         final long position = hasLastPosition ? selection.to() : selection.from();
-        if (position == 1 && !selection.times().isGiven()) {
-            return;
-        }
-        final Optional<String> kind = JournalEnd.kindOfCopy(journal, isCopy);
+        final Optional<String> kind =
+                position == 1 && !times.isGiven() ? Optional.empty() : JournalEnd.kindOfCopy(journal, isCopy);
         if (kind.isEmpty()) {
-            return;
+            return Optional.empty();
         }
-        final LastRecord last = LastRecord.of(journal, isCopy);
-        final long timeNs = last.timeNs();
+        // The scan reports damage, after the records that precede it.
+        final LastRecord last = LastRecord.of(journal, true);
         final boolean hasPosition = last.position() >= position;
-        final boolean hasTime = timeNs >= selection.times().latestNamedNs();
-        if (!(hasPosition && (hasTime || hasLastPosition)
-                || hasTime && selection.times().hasEnd())) {
-            report(new Gap(
-                    Gap.Reason.NOT_REACHED,
-                    last.position() + 1,
-                    0,
-                    timeNs,
-                    "this " + kind.get() + " ends before the range does, and the cluster may have later records:"
-                            + " positionLast=" + last.position() + " time=" + Instant.ofEpochSecond(0, timeNs)));
+        final boolean hasTime = last.timeNs() >= times.latestNamedNs();
+        if (hasPosition && (hasTime || hasLastPosition) || hasTime && times.hasEnd()) {
+            return Optional.empty();
         }
+        final String message = "this " + kind.get() + " ends before the range does, and the cluster may have later"
+                + " records: positionLast=" + last.position() + " time=" + Instant.ofEpochSecond(0, last.timeNs());
+        return Optional.of(new Gap(Gap.Reason.NOT_REACHED, last.position() + 1, 0, last.timeNs(), message));
     }
 
     private void reportTrimmed(final long first, final long positionFirst, final long timeNs) {
