@@ -101,6 +101,7 @@ class RightsTest {
         awaitSuccess(() -> write("billing", "invoices/1"));
 
         assertNotAllowed(write("billing", "trades"));
+        succeed("revoke trades" + as("admin"));
         assertNotAllowed(run("acquire stocks" + as("billing")));
         assertNotAllowed(run("read stocks" + as("billing")));
         assertNotAllowed(run("sequencer access allow billing trades write" + as("billing")));

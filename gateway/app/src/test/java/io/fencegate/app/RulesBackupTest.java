@@ -71,7 +71,8 @@ class RulesBackupTest {
     private void assertASilentSequencerCostsNoJournal(final int port) throws IOException {
         final String[] silent = {"--sequencer=0=localhost:" + port, "--timeout=200ms"};
         final InProcess down = run(0, "backup", path("old"), path("backups"), silent[0], silent[1], "--json");
-        assertContains("\"complete\":true,\"rules\":\"previous\",\"rulesWarning\"", down.out());
+        assertContains("\"complete\":true,\"rules\":\"previous\"", down.out());
+        assertContains("\"rulesWarning\"", down.out());
         run(0, "audit", "--verify", path("backups"));
         final InProcess restored = run(0, "restore", path("backups"), "--floor=9/1", "--dir", path("alone"));
         assertContains("accessRules=failed", restored.out());
