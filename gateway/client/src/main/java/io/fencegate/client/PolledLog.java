@@ -294,7 +294,8 @@ public final class PolledLog implements AutoCloseable {
     /**
      * Becomes a standby again. It ends a campaign, whose lock is released as the client is polled or closed. After {@link
      * #takeOver}, the caller closes the writer, and releases the lease. {@linkplain #pending() Pending} records may or
-     * may not be stored, and the standby applies those that are.
+     * may not be stored, and the standby applies those that are. If a listener calls this during a blocking write of the
+     * log, that call throws {@link io.fencegate.client.error.NotReachableException}.
      */
     public void stepDown() {
         campaign.stop();

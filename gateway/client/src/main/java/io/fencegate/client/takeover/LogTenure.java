@@ -2,6 +2,7 @@ package io.fencegate.client.takeover;
 
 import io.fencegate.client.error.HistoryChangedException;
 import io.fencegate.client.error.HistoryTrimmedException;
+import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.session.reader.FetchCursor;
@@ -114,9 +115,16 @@ public final class LogTenure {
         return workCount + replica.workCount() - before;
     }
 
-    /** Blocks until the take-over, the snapshot and the appends that are in progress have ended. */
+    /** Blocks until the take-over, the snapshot and the appends that are in progress are complete, or throws. */
     public void await() {
         advance(true);
+        // A polling client runs the application's listeners during the wait, and one of them may step down.
+        if (isEnded && (pendingCount > 0 || step != Step.NONE)) {
+            throw new NotReachableException(
+                    "The log stepped down during the call, whose writes may or may not be stored: resource="
+                            + replica.resource() + ". Take the log over again, and check its state for them.",
+                    null);
+        }
     }
 
     private void advance(final boolean waits) {

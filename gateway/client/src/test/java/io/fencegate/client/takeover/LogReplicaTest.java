@@ -560,6 +560,29 @@ class LogReplicaTest {
         assertEquals(List.of("a", "b"), holder.entries);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"takeOver", "append", "snapshot"})
+    void aBlockingCallThrowsIfAListenerStepsDownMeanwhile(final String call) {
+        final Writer writer = call.equals("takeOver") ? new Writer() : holder.takeOver();
+        if (call.equals("snapshot")) {
+            holder.append(writer, "a");
+        }
+        final int size = resource.records.size();
+        writer.whileWaiting = () -> {
+            writer.pending.clear();
+            holder.replica.stepDown(writer);
+        };
+        assertThrows(NotReachableException.class, () -> {
+            switch (call) {
+                case "takeOver" -> holder.replica.takeOver(writer, () -> {});
+                case "append" -> holder.append(writer, "lost");
+                default -> holder.replica.snapshot(writer);
+            }
+        });
+        assertEquals(size, resource.records.size());
+        assertFalse(holder.replica.isHeldBy(writer));
+    }
+
     @Test
     void aHolderThatCatchesUpDoesNotReadItsPendingRecords() {
         final LogTenure tenure = holder.takeOverByPolls(new Writer());
@@ -683,6 +706,7 @@ class LogReplicaTest {
 
         private final ResourceTail tail = currentTail();
         private final Queue<Request> pending = new ArrayDeque<>();
+        private Runnable whileWaiting = () -> {};
         private Listener listener;
         private RuntimeException afterAppend;
         private int chunksLeft = Integer.MAX_VALUE;
@@ -730,6 +754,9 @@ class LogReplicaTest {
         @Override
         public boolean settle(final boolean waits) {
             assertFalse(waits && forbidsWaits, "the call has waited");
+            if (!pending.isEmpty()) {
+                whileWaiting.run();
+            }
             try {
                 for (boolean isDue = true; isDue && !pending.isEmpty(); isDue = waits) {
                     store(pending.remove());
