@@ -50,13 +50,9 @@ class ExampleTest {
                 ScriptedGateway gateway = new ScriptedGateway(driver.aeronDirectoryName());
                 ScriptedSequencer scripted = new ScriptedSequencer(directory)) {
             sequencer = scripted;
-            sequencer.script.add(List.of(ExampleTest::granted));
-            sequencer.script.add(List.of(ExampleTest::released));
             assertEquals("sequence=1 position=1", printed(driver.aeronDirectoryName()));
-            assertEquals(2, sequencer.commands.size());
+            assertEquals(3, sequencer.commands.size());
             fenceByAnother(driver.aeronDirectoryName());
-            sequencer.script.add(List.of(ExampleTest::granted));
-            sequencer.script.add(List.of(ExampleTest::released));
             assertEquals("fenced: ours=" + TOKEN + " newer=" + (TOKEN + 1), printed(driver.aeronDirectoryName()));
             assertEquals(1, gateway.records());
         }
@@ -123,11 +119,9 @@ class ExampleTest {
         // example: end
     }
 
-    private void example(final String aeronDirectory, final String endpoints, final PrintStream out) {
+    private void example(final String url, final PrintStream out) {
         // example: begin
-        ClientConfig config =
-                ClientConfig.of(aeronDirectory).withSequencer(endpoints).withGateway("aeron:ipc");
-        try (FencegateClient client = FencegateClient.connect(config)) {
+        try (FencegateClient client = FencegateClient.connect(url)) {
             Lease lease = client.acquire("orders", Duration.ofSeconds(20), Duration.ofSeconds(5));
             try (FencedWriter writer = client.open(lease.grant())) {
                 Receipt receipt = writer.write("hello".getBytes(StandardCharsets.UTF_8));
@@ -142,7 +136,13 @@ class ExampleTest {
 
     private String printed(final String aeronDirectory) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        example(aeronDirectory, sequencer.ingressEndpoints(), new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        final String url = "fencegate://" + sequencer.ingressEndpoints().replace("0=", "") + "?gateway=ipc&aeron-dir="
+                + aeronDirectory;
+        // The connect waits for a response to a describe.
+        sequencer.script.add(List.of(SequencerResponses.described(0)));
+        sequencer.script.add(List.of(ExampleTest::granted));
+        sequencer.script.add(List.of(ExampleTest::released));
+        example(url, new PrintStream(bytes, true, StandardCharsets.UTF_8));
         return bytes.toString(StandardCharsets.UTF_8).strip();
     }
 
