@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.PolledLog;
 import io.fencegate.client.error.LeaseRefusedException;
@@ -21,6 +22,7 @@ import io.fencegate.testkit.FencegateExtension;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(FencegateExtension.class)
 class PolledLogTest {
     private static final Duration TTL = Duration.ofSeconds(30);
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     private final List<Node> nodes = new ArrayList<>();
     private final IdleStrategy idle = new BackoffIdleStrategy();
@@ -157,6 +160,31 @@ class PolledLogTest {
         holder.offerNext();
         assertInstanceOf(StaleTokenException.class, assertThrows(RefusedException.class, () -> until(() -> false)));
         assertFalse(holder.log.isHolder());
+    }
+
+    /**
+     * The warm-up, a new largest burst and the JIT compiler each allocate once, so one quiet round is the proof. A round
+     * polls only the logs: a client's poll also runs the test kit's media driver, in which Aeron allocates iterators.
+     */
+    @Test
+    @Tag("aeron")
+    void aSteadyHolderAndAWaitingStandbyAllocateNothing(final EmbeddedFencegate kit) {
+        final Node holder = lead(kit.url(), "steady", TTL);
+        final Node standby = standBy(kit.url(), "steady", holder);
+        final List<Long> allocated = new ArrayList<>();
+        while (!allocated.contains(0L)) {
+            assertTrue(allocated.size() < 100, () -> "bytes in each round: " + allocated);
+            pollAll();
+            final long last = holder.count + 2000;
+            final long before = THREADS.getCurrentThreadAllocatedBytes();
+            while (holder.count < last || standby.count < last) {
+                assertTrue(holder.log.isHolder());
+                final int offered = holder.offered < last && holder.offerNext() >= 0 ? 1 : 0;
+                idle.idle(offered + holder.log.poll() + standby.log.poll());
+            }
+            final long after = THREADS.getCurrentThreadAllocatedBytes();
+            allocated.add(after - before);
+        }
     }
 
     private Node lead(final String url, final String name, final Duration ttl) {
