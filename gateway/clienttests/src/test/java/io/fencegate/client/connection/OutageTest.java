@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.client.Receipt;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.OffsetMismatchException;
+import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalConfig;
@@ -61,6 +63,22 @@ class OutageTest {
             final FencegateConnection reader = kit.connect();
             Await.until(() -> reader.read("gateway").isPresent());
             assertEquals(8_193, held.write(bytes("after")).sequence());
+        }
+    }
+
+    @Test
+    void aRefusalFailsEveryWriteOfALargeWindowThatIsQueuedAfterIt(final EmbeddedFencegate kit) throws Exception {
+        try (FencegateConnection gate = FencegateConnection.connect(kit.url() + "&timeout=5m&ttl=1h");
+                HeldLock held = gate.lock("refused").acquire()) {
+            kit.stopGateway();
+            final List<Future<Receipt>> writes = new ArrayList<>(List.of(held.writeIfNextAsync(7, bytes(0))));
+            while (writes.size() < 1_000) {
+                writes.add(held.writeAsync(bytes(writes.size())));
+            }
+            kit.startGateway();
+            writes.forEach(write -> assertInstanceOf(RefusedException.class, failureOf(write)));
+            assertThrows(OffsetMismatchException.class, held::flush);
+            assertEquals(0, held.write(bytes("after")).offset());
         }
     }
 

@@ -59,7 +59,7 @@ public final class LockWriter implements Polled {
     private static final int BURST_WRITES_MIN = 8;
 
     /** Each takes an exception, and those of a large window would delay the renewals. */
-    private static final int TIMEOUTS_PER_CYCLE = 64;
+    private static final int FAILURES_PER_CYCLE = 64;
 
     /** A deferred open follows after this time if the resource has no record, so that its fence is not reclaimed. */
     private static final long EMPTY_UNOPENED_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -94,6 +94,9 @@ public final class LockWriter implements Polled {
     private boolean mustPoll;
 
     private boolean isStopReported;
+
+    /** Whether failed writes are left for the next duty cycles to report. */
+    private boolean hasFailuresLeft;
 
     /** A write's result, attached to its entry in the window. Only library code waits on it. */
     private static final class Write<T> extends CompletableFuture<T> {
@@ -362,7 +365,7 @@ public final class LockWriter implements Polled {
             tenure.failures().checkNoGap(resource());
         }
         // A refused trim takes no write along, so one that was queued after it would overtake it.
-        if (trimsTimedOut > 0) {
+        if (trimsTimedOut > 0 || hasFailuresLeft) {
             return false;
         }
         if (write.future != null
@@ -506,7 +509,7 @@ public final class LockWriter implements Polled {
     }
 
     private void timeOutOverdue(final long nowNs) {
-        for (int left = TIMEOUTS_PER_CYCLE; hasPending(); left--) {
+        for (int left = FAILURES_PER_CYCLE; hasPending() && !hasFailuresLeft; left--) {
             if (!tenure.slot.hasPassed(progressNs(oldestPending().offeredNs) + loop.timeoutNs(), nowNs)) {
                 return;
             }
@@ -543,6 +546,9 @@ public final class LockWriter implements Polled {
     }
 
     void timeOutPending() {
+        if (hasFailuresLeft) {
+            completeWrites(Integer.MAX_VALUE);
+        }
         while (hasPending()) {
             timeOutOldest();
         }
@@ -565,11 +571,23 @@ public final class LockWriter implements Polled {
     }
 
     private void reportOutcomes() {
+        completeWrites(FAILURES_PER_CYCLE);
+        if (hasFailuresLeft) {
+            tenure.wake();
+        }
+        if (session.life().state() == WriterState.STOPPED && !isStopReported) {
+            tenure.lose(LossReason.FENCED, stopCause());
+            isStopReported = true;
+        }
+    }
+
+    private void completeWrites(final int failuresMax) {
         final WriteWindow window = session.window();
         if (window.hasAnswer()) {
             progressNs = gateway.progressNs(progressNs);
         }
-        while (window.hasAnswer()) {
+        for (int failures = 0; window.hasAnswer() && failures < failuresMax; ) {
+            failures += window.outcome() == WriteOutcome.ACCEPTED ? 0 : 1;
             if (timedOut > 0) {
                 reportLate(window);
             } else if (window.outcome() == WriteOutcome.ACCEPTED) {
@@ -580,11 +598,8 @@ public final class LockWriter implements Polled {
             // Last, so that a full heap cannot leave a caller without a result.
             window.remove();
         }
+        hasFailuresLeft = window.hasAnswer();
         loop.callbacks().completions().start();
-        if (session.life().state() == WriterState.STOPPED && !isStopReported) {
-            tenure.lose(LossReason.FENCED, stopCause());
-            isStopReported = true;
-        }
     }
 
     /** Records the outcome of a write whose call or future has already reported a timeout. */
