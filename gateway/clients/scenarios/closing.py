@@ -98,7 +98,9 @@ def release_and_close_await_pending_writes(run: Run) -> None:
     for end, argument in (("release", name), ("close", None)):
         client.call("lock", name, ttl=3600)
         relay.commands.clear()
-        writes = [client.start("write", name, payloads=["pending"]) for _ in range(3)]
+        writes = [client.start("write", name, payloads=["first"])]
+        until(lambda: relay.commands[b"FG.APPEND"])  # Otherwise all three could share one command.
+        writes += [client.start("write", name, payloads=["pending"]) for _ in range(2)]
         until(lambda: relay.commands[b"FG.APPEND"] >= 2)
         client.call(end, argument)
         equal(len({client.result(write) for write in writes}), 3)
