@@ -99,6 +99,17 @@ class ChainRetentionTest {
     }
 
     @Test
+    void keptRecordsThatHaveChangedPlacesAreNamed() throws IOException {
+        fixture.open().trim(0).write(1, 10).write(1, 10).write(1, 10);
+        final long last = fixture.journal.position();
+        final ChainCheckpoint checkpoint = checkpointAndRetain();
+        Forger.swapKept(path, last - 1, last);
+
+        final ChainReport.Differs differs = assertInstanceOf(ChainReport.Differs.class, verify(checkpoint));
+        assertEquals(last - 1, differs.positionFirst());
+    }
+
+    @Test
     void aKeptRecordWhoseHashWasMergedAwayDoesNotPass() throws IOException {
         fixture.open().write(1, 10);
         final ChainCheckpoint checkpoint = checkpointAndRetain();

@@ -1,6 +1,7 @@
 package io.fencegate.journal;
 
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.kept.KeptDirectory;
 import io.fencegate.journal.queue.AcceptedRecord;
 import io.fencegate.journal.queue.SegmentLocator;
 import io.fencegate.journal.recovery.RecordView;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
-/** Changes the payload of a stored write so that every CRC of the journal stays right. */
+/** Changes stored writes so that every CRC of the journal stays right. */
 final class Forger {
     /** The CRC-32C polynomial. Adding it to a message anywhere does not change the message's CRC. */
     private static final byte[] POLYNOMIAL = {(byte) 0xF1, 0x76, (byte) 0xEC, 0x05, 0x01};
@@ -48,15 +49,40 @@ final class Forger {
         }
     }
 
+    /** Exchanges two kept writes of one file, segment and length. Each takes its CRC along. */
+    static void swapKept(final Path journal, final long one, final long other) throws IOException {
+        final Path file = new KeptDirectory(new JournalDirectory(journal))
+                .file(KeptFixture.list(journal).items().getFirst().id());
+        final ByteBuffer before = read(file);
+        final int first = find(before, one);
+        final int second = find(before, other);
+        final int length = before.getInt(first + AcceptedRecord.LENGTH);
+        final ByteBuffer after = read(file).put(first, before, second, length).put(second, before, first, length);
+        Files.write(file, after.array());
+    }
+
+    private static ByteBuffer read(final Path file) throws IOException {
+        return ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the offset of the write with a position, or -1. */
+    private static int find(final ByteBuffer bytes, final long position) {
+        for (int at = 0; at + AcceptedRecord.PAYLOAD < bytes.capacity(); at++) {
+            if (bytes.getLong(at + AcceptedRecord.TYPE) == AcceptedRecord.TYPE_WORD
+                    && bytes.getLong(at + AcceptedRecord.POSITION) == position) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
     private static void changeIn(final List<Path> files, final long position) throws IOException {
         for (final Path file : files) {
-            final ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);
-            for (int at = 0; at + AcceptedRecord.PAYLOAD < bytes.capacity(); at++) {
-                if (bytes.getLong(at + AcceptedRecord.TYPE) == AcceptedRecord.TYPE_WORD
-                        && bytes.getLong(at + AcceptedRecord.POSITION) == position) {
-                    change(file, bytes.array(), at + AcceptedRecord.PAYLOAD);
-                    return;
-                }
+            final ByteBuffer bytes = read(file);
+            final int at = find(bytes, position);
+            if (at >= 0) {
+                change(file, bytes.array(), at + AcceptedRecord.PAYLOAD);
+                return;
             }
         }
         throw new AssertionError("no write is stored at position=" + position);

@@ -260,6 +260,7 @@ class AuditTest implements RecoveryHandler {
         audit(1, "--hash", "--from", "100");
         audit(2, "--against", hash.replace("1-5:", "0-5:"));
         audit(2, "--against", "1-5");
+        audit(2, "--against", hash, "--to", "3");
         audit(2, "--against", hash, "--verify");
         audit(2, "--hash", "--verify");
         audit(2, "--hash", "--resource", "orders");

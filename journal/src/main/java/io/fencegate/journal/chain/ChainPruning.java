@@ -50,7 +50,7 @@ public final class ChainPruning {
 
     private void prune(final NodeFile file, final KeptRecords kept) throws IOException {
         final BitSet needed = new BitSet();
-        KeptScan.forEach(kept, record -> needed.set(Math.toIntExact(file.rowOf(record.position()))));
+        KeptScan.forEach(kept, (write, _, _) -> needed.set(Math.toIntExact(file.rowOf(write.position()))));
         NodeWriter.rewrite(file, row -> needed.get(Math.toIntExact(row)), file.path());
         try (NodeFile pruned = NodeFile.open(file.path(), Long.MAX_VALUE)) {
             rowsLeft = pruned.count();

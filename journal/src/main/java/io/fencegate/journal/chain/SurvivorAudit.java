@@ -35,12 +35,18 @@ final class SurvivorAudit {
 
     /** Verifies the kept files, and the last records that pin their segment. The checkpoint must be unread. */
     ChainReport run(final JournalDirectory directory, final FenceLogFiles fenceLog, final KeptRecords kept) {
-        KeptScan.forEach(kept, this::verify);
+        final KeptOrder order = new KeptOrder();
+        KeptScan.forEach(kept, (write, incarnation, offset) -> {
+            if (!order.add(write, incarnation, offset)) {
+                firstChanged = Math.min(firstChanged, write.position());
+            }
+            verify(write);
+        });
         if (kept.list().positionCopied() < removed.last()) {
             verifyPinned(directory, fenceLog, kept.list().positionCopied());
         }
         if (firstChanged != NONE) {
-            return new ChainReport.Differs(firstChanged, firstChanged, "a record that retention has kept differs");
+            return new ChainReport.Differs(firstChanged, firstChanged, "a kept record differs, or is out of order");
         }
         if (unverifiable > 0) {
             return new ChainReport.Unverifiable("kept records have no hash of their own; all others match: records="

@@ -1,14 +1,20 @@
 package io.fencegate.journal.kept;
 
-import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
 
 /** Internal: reads every record of the kept files. Stateless. */
 public final class KeptScan {
+    /** Receives kept writes. */
+    @FunctionalInterface
+    public interface Handler {
+        /** Receives one, which is valid only during the call, with its place in its resource. */
+        void onWrite(RecordView write, long incarnation, long offset);
+    }
+
     private KeptScan() {}
 
-    /** Reads and verifies the records as of the last {@link KeptRecords#refresh()}, dead ones too, in any order. */
-    public static void forEach(final KeptRecords kept, final RecordHandler handler) {
+    /** Reads and verifies the records as of the last {@link KeptRecords#refresh()}, dead ones too, oldest file first. */
+    public static void forEach(final KeptRecords kept, final Handler handler) {
         final Run run = new Run();
         final RecordView record = new RecordView();
         try (RunReader reader = new RunReader()) {
@@ -16,7 +22,7 @@ public final class KeptScan {
                 for (int i = 0; i < file.runCount(); i++) {
                     for (long offset = file.run(i, run).offsetFirst(); offset < run.offsetEnd(); offset++) {
                         reader.read(run, offset, record);
-                        handler.onRecord(record);
+                        handler.onWrite(record, run.incarnation(), offset);
                     }
                 }
             }

@@ -44,6 +44,10 @@ final class ProofOptions {
             final long last,
             final boolean isCopy,
             final boolean isJson) {
+        if (against != null && (hash || first > 1 || last < Long.MAX_VALUE)) {
+            throw new CommandException(
+                    ExitCode.USAGE, "--against checks its checkpoint's whole range; leave out --hash, --from and --to");
+        }
         final Result result;
         try (Progress _ = Progress.start(terminal, "hashing the journal: dir=" + journal)) {
             result = against == null

@@ -5,6 +5,7 @@ import io.fencegate.journal.chain.ChainCheckpoint;
 import io.fencegate.journal.chain.ChainFiles;
 import io.fencegate.journal.chain.JournalChain;
 import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecordView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -117,7 +118,7 @@ public final class ChainAgent implements Agent {
         try {
             step();
             hasFailed = false;
-        } catch (final IOException | UncheckedIOException | JournalCorruptException failure) {
+        } catch (final IOException | UncheckedIOException | JournalCorruptException | JournalForeignException failure) {
             isHashing = false;
             onFailure(failure);
         }

@@ -10,6 +10,8 @@ import io.fencegate.journal.chain.ChainAudit;
 import io.fencegate.journal.chain.ChainCheckpoint;
 import io.fencegate.journal.chain.ChainFiles;
 import io.fencegate.journal.chain.ChainReport;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.storage.recovery.FenceRecovery;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,6 +131,16 @@ class ChainAgentTest implements CheckpointCounters {
         assertEquals(0, workAfterMinute(1));
         workAfterMinute(2);
         assertEquals(last, published());
+    }
+
+    @Test
+    void anUnreadableStartOfHistoryDoesNotStopTheGateway() throws IOException {
+        Files.write(new JournalDirectory(directory).trimmed(1), new byte[4096]);
+        writeAt(0);
+        workAfterMinute(1);
+
+        assertEquals(1, errors.size());
+        assertInstanceOf(JournalForeignException.class, errors.getFirst());
     }
 
     @Override
