@@ -216,8 +216,8 @@ public final class BackupCommand extends ClientCommand {
                 .put("complete", warning.isEmpty());
         warning.ifPresent(text -> json.put("warning", text));
         json.put("rules", rules);
-        backup.chain().ifPresent(checkpoint -> json.put("chain", checkpoint.toString()));
         rulesWarning.ifPresent(text -> json.put("rulesWarning", text));
+        backup.chain().ifPresent(checkpoint -> json.put("chain", checkpoint.toString()));
         print(
                 json,
                 "BACKED_UP backup=" + backup.directory() + " position=" + backup.position()
