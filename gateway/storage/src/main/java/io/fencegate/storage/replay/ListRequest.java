@@ -41,7 +41,8 @@ final class ListRequest extends PendingRead {
         list.countMax = decoder.countMax();
         list.partitionIndex = decoder.partitionIndex();
         list.partitionCount = decoder.partitionCount();
-        list.readPoint.require(ReadPoint.Freshness.ACKNOWLEDGED);
+        // An entry has its fence, and an open is acknowledged before its record in the journal is durable.
+        list.readPoint.require(ReadPoint.Freshness.ACCEPTED);
         return list.countMax < 0 ? null : list;
     }
 

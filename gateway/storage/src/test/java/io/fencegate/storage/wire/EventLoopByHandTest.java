@@ -218,24 +218,38 @@ class EventLoopByHandTest {
     }
 
     @Test
+    void aListHasTheFenceOfAnOpenThatWasAcknowledgedBeforeTheJournalWasSynced() {
+        leaveARecord("orders", "old");
+        serve(Durability.DISK);
+        serveReadersAtDisk();
+        hello(alice);
+        alice.sendOpen("orders", T1 + 1, 0);
+        assertNull(replyWithoutSync());
+        fenceSync.doWork();
+        assertEquals("Opened", reply().name);
+        try (WireClient wire = fixture.replaying(false)) {
+            final FetchClient reader = new FetchClient(wire);
+            reader.sendList("", "", 1);
+            turns();
+
+            sync();
+
+            Await.until("the list", () -> {
+                turn();
+                return reader.received() > 0;
+            });
+            assertEquals(T1 + 1, reader.fenceListed);
+        } finally {
+            replayAgent.onClose();
+            replayAgent = null;
+        }
+    }
+
+    @Test
     void atDiskNoReplayTellsOfARecordBeforeItIsSynced() {
         leaveARecord("orders", "old");
         serve(Durability.DISK);
-        final ReplaySource source = new ReplaySource(
-                journal,
-                fixture.journal(),
-                0,
-                ReplayBounds.of(journal, Durability.DISK),
-                errors::add,
-                System.nanoTime());
-        replayAgent = new ReplayAgent(
-                source,
-                replays,
-                inquiry,
-                older,
-                counters,
-                wakeUps(),
-                () -> System.nanoTime() + replayTurns++ * 1_000_000L);
+        serveReadersAtDisk();
         hello(alice);
         alice.sendOpen("orders", T1, 0);
         assertEquals("Opened", reply().name);
@@ -619,6 +633,24 @@ class EventLoopByHandTest {
         recordSync = SyncAgent.ofRecords(journal, appended, counters::countSync);
         line.serve(new Served(
                 fences, Sealer.none(), journal, durability, appended, 1024, GatewayScope.DEFAULT, TokenCeiling.none()));
+    }
+
+    private void serveReadersAtDisk() {
+        final ReplaySource source = new ReplaySource(
+                journal,
+                fixture.journal(),
+                0,
+                ReplayBounds.of(journal, Durability.DISK),
+                errors::add,
+                System.nanoTime());
+        replayAgent = new ReplayAgent(
+                source,
+                replays,
+                inquiry,
+                older,
+                counters,
+                wakeUps(),
+                () -> System.nanoTime() + replayTurns++ * 1_000_000L);
     }
 
     private void sync() {

@@ -37,6 +37,9 @@ final class FetchClient implements AutoCloseable {
     /** What a list takes the gateway for. */
     Partition partition = Partition.WHOLE;
 
+    /** The fence of the last entry that a list has returned. */
+    long fenceListed;
+
     FetchClient(final WireClient wire) {
         this.wire = wire;
     }
@@ -104,7 +107,7 @@ final class FetchClient implements AutoCloseable {
         return responses.remove();
     }
 
-    private static Response decode(final DirectBuffer buffer, final int offset, final int length) {
+    private Response decode(final DirectBuffer buffer, final int offset, final int length) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
         if (header.templateId() == ResourcesDecoder.TEMPLATE_ID) {
             return decodeResources(buffer, offset, length);
@@ -132,7 +135,7 @@ final class FetchClient implements AutoCloseable {
         return new Response(fetched.correlationId(), text, fetched.incarnation(), generation, position);
     }
 
-    private static Response decodeResources(final DirectBuffer buffer, final int offset, final int length) {
+    private Response decodeResources(final DirectBuffer buffer, final int offset, final int length) {
         final ResourcesDecoder page =
                 new ResourcesDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
         final ResourceEntries entries = new ResourceEntries();
@@ -141,6 +144,7 @@ final class FetchClient implements AutoCloseable {
         while (entries.next()) {
             lines.add(buffer.getStringWithoutLengthUtf8(entries.nameOffset(), entries.nameLength()) + " "
                     + entries.offsetFirst() + ".." + entries.offsetNext() + " " + entries.bytes() + "B");
+            fenceListed = entries.fenceToken();
         }
         final String text = Verdict.ofCode(page.verdict()) + " " + lines + (page.hasMore() == 0 ? "" : " more");
         return new Response(page.correlationId(), text, 0, 0, 0);
