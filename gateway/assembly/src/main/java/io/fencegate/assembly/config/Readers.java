@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Creates the {@link SettingReader}s for numbers, sizes, durations, choices, addresses and paths. Ranges are inclusive.
@@ -27,6 +29,8 @@ public final class Readers {
     private static final String CHANNEL_EXPECTED =
             "expected a channel like aeron:ipc or aeron:udp?endpoint=host:port|control=host:port";
     private static final int PORT_MAX = 65_535;
+    private static final List<String> SIZES = List.of("64k", "16m", "1g");
+    private static final List<String> DURATIONS = List.of("50ms", "2s", "10m", "24h", "7d");
 
     private Readers() {}
 
@@ -63,8 +67,8 @@ public final class Readers {
      */
     public static SettingReader<Long> size(final long min, final long max) {
         return text -> {
-            final String expected =
-                    "expected a size like 64k, 16m or 1g, from " + formatSize(min) + " to " + formatSize(max);
+            final String expected = "expected a size like " + examples(SIZES, Quantities::bytes, min, max) + ", from "
+                    + formatSize(min) + " to " + formatSize(max);
             return within(Quantities.bytes(text), min, max, expected);
         };
     }
@@ -75,8 +79,9 @@ public final class Readers {
      */
     public static SettingReader<Long> durationMs(final long minMs, final long maxMs) {
         return text -> {
-            final String expected = "expected a duration like 50ms, 30s, 10m, 24h or 7d, from " + formatMs(minMs)
-                    + " to " + formatMs(maxMs);
+            final String expected = "expected a duration like "
+                    + examples(DURATIONS, Quantities::milliseconds, minMs, maxMs) + ", from " + formatMs(minMs) + " to "
+                    + formatMs(maxMs);
             return within(Quantities.milliseconds(text), minMs, maxMs, expected);
         };
     }
@@ -262,6 +267,14 @@ public final class Readers {
             }
         }
         return Long.toString(bytes);
+    }
+
+    /** Lists the examples that lie in a range. */
+    private static String examples(
+            final List<String> examples, final ToLongFunction<String> parser, final long min, final long max) {
+        return examples.stream()
+                .filter(example -> parser.applyAsLong(example) >= min && parser.applyAsLong(example) <= max)
+                .collect(Collectors.joining(" or "));
     }
 
     private static long within(final long value, final long min, final long max, final String expected) {

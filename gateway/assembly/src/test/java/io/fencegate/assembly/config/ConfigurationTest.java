@@ -80,8 +80,9 @@ class ConfigurationTest {
         assertTrue(messageOf(Map.of("journal.durability", "disc")).contains("expected one of process, disk"));
         assertTrue(messageOf(Map.of("fences.capacity", "0")).contains("from 1 to"));
         assertTrue(messageOf(Map.of("fences.capacity", "many")).contains("expected a whole number"));
-        assertTrue(messageOf(Map.of("journal.segment.length", "4x")).contains("expected a size like 64k"));
-        assertTrue(messageOf(Map.of("client.timeout", "10")).contains("expected a duration like 50ms"));
+        assertTrue(messageOf(Map.of("journal.segment.length", "4x")).contains("expected a size like 16m or 1g, from"));
+        assertTrue(
+                messageOf(Map.of("client.timeout", "10")).contains("expected a duration like 2s or 10m or 24h, from"));
         assertTrue(messageOf(Map.of("client.timeout", "999999999999999999h")).contains("expected a duration"));
         assertTrue(messageOf(Map.of("journal.segment.length", "999999999999999999g"))
                 .contains("expected a size"));
