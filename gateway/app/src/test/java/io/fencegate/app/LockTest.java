@@ -284,7 +284,7 @@ class LockTest {
         up.signal("STOP");
         try (Spawned late = lock("late", "30s", "echo ran", "--hold-at-least", "1s", "--skip-if-held")) {
             try {
-                late.awaitErr("waiting for the sequencer");
+                awaitConnecting(late);
                 late.signal("STOP");
             } finally {
                 up.signal("CONT");
@@ -301,6 +301,47 @@ class LockTest {
         } finally {
             up.signal("CONT");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 7})
+    void skipIfHeldPrintsItsMessagesOnlyIfTheJobFails(final int exitCode) throws Exception {
+        final String script = "sleep 1000 & exit " + exitCode;
+        try (Spawned lock = lock("quiet", "30s", script, "--skip-if-held")) {
+            assertEquals(exitCode, lock.awaitExit(), lock.err());
+            assertEquals(exitCode != 0, lock.err().contains("was terminated with SIGTERM"), lock.err());
+            assertEquals(exitCode == 0, lock.err().isEmpty(), lock.err());
+        }
+    }
+
+    @Test
+    void skipIfHeldPrintsNothingWhileItWaits() throws Exception {
+        assertEquals(0, call("acquire", "silent", "--ttl", "10m").exitCode());
+        try (Spawned lock = lock("silent", "30s", "echo ran", "--skip-if-held", "--wait", "3s")) {
+            assertEquals(0, lock.awaitExit(), lock.err());
+            assertNull(lock.line());
+            assertEquals("", lock.err());
+        }
+    }
+
+    @Test
+    void aWaitMayBeLongerThanOneRequestAllows() throws Exception {
+        assertEquals(0, call("acquire", "weekend", "--ttl", "10m").exitCode());
+        try (Spawned lock = lock("weekend", "30s", "echo ran", "--wait", "48h")) {
+            Await.until(() -> call("leases", "weekend", "--json").out().contains("\"waiters\":1"));
+            assertEquals(0, call("revoke", "weekend").exitCode());
+
+            assertEquals("ran", lock.line(), lock.err());
+            assertEquals(0, lock.awaitExit(), lock.err());
+        }
+    }
+
+    /** A command starts its progress thread when it begins to connect. */
+    private static void awaitConnecting(final Spawned command) {
+        Await.until(() -> new ProcessBuilder("sh", "-c", "grep -qx progress /proc/" + command.pid() + "/task/*/comm")
+                        .start()
+                        .waitFor()
+                == 0);
     }
 
     @Test

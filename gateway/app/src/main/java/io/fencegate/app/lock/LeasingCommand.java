@@ -50,8 +50,8 @@ abstract class LeasingCommand extends ClientCommand {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            description = "How long to wait if another client holds the lease, up to 24h; 0s fails immediately."
-                    + " Default: " + WAIT_DEFAULT + ".")
+            description = "How long to wait if another client holds the lease; 0s fails immediately." + " Default: "
+                    + WAIT_DEFAULT + ".")
     private String wait;
 
     private Duration timeToLive;
@@ -67,7 +67,7 @@ abstract class LeasingCommand extends ClientCommand {
         requireName(name);
         ttl = ttl != null ? ttl : ttlOfUrl().orElse(TTL_DEFAULT);
         timeToLive = Durations.read("--ttl", ttl, ttlMinMs());
-        waitTime = Durations.read("--wait", wait != null ? wait : skipsIfHeld() ? "0s" : WAIT_DEFAULT, 0);
+        waitTime = Durations.readWait(wait != null ? wait : skipsIfHeld() ? "0s" : WAIT_DEFAULT);
     }
 
     @Override
@@ -177,7 +177,7 @@ abstract class LeasingCommand extends ClientCommand {
             return ended;
         } catch (final FencegateException failure) {
             terminal()
-                    .printNotice("could not release the lease, so it is left to expire"
+                    .printError("could not release the lease, so it is left to expire"
                             + (delay.isZero() ? "" : ", which may be before --hold-at-least has passed") + ": ttl="
                             + ttl + " " + failure.getMessage());
         }

@@ -4,6 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.exec.UserCommand;
+import io.fencegate.app.output.HeldMessages;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Terminal;
 import io.fencegate.app.request.Durations;
@@ -44,9 +45,8 @@ import tools.jackson.databind.node.ObjectNode;
             "If the lease is lost, CMD and its descendants get SIGTERM, then SIGKILL after --grace. If it cannot be"
                     + " renewed, they get both signals before it can expire.",
             "",
-            "SIGTERM, SIGINT and SIGHUP are forwarded to CMD."
-                    + " At a terminal, Ctrl-C reaches CMD directly and SIGINT is not forwarded;"
-                    + " send SIGTERM from other processes.",
+            "SIGTERM, SIGINT and SIGHUP are forwarded to CMD, unless their sender has signalled CMD too, as Ctrl-C and"
+                    + " systemd do.",
             "",
             "When CMD exits, its remaining processes, daemons included, are terminated the same way"
                     + " before the lease is released. They are also terminated if this command is killed, or is"
@@ -96,7 +96,8 @@ public final class LockCommand extends LeasingCommand {
 
     @Option(
             names = "--skip-if-held",
-            description = "If another client holds the lease, print nothing and exit with 0 without running CMD."
+            description = "If another client holds the lease, exit with 0 without running CMD."
+                    + " Prints no message unless this command or CMD fails."
                     + " Changes the default of --wait to 0s.")
     private boolean skipIfHeld;
 
@@ -119,6 +120,25 @@ public final class LockCommand extends LeasingCommand {
 
     public LockCommand(final Terminal terminal) {
         super(terminal);
+    }
+
+    @Override
+    public Integer call() {
+        if (!skipIfHeld) {
+            return super.call();
+        }
+        try (HeldMessages messages = HeldMessages.hold(terminal().err())) {
+            boolean hasFailed = true;
+            try {
+                final int exitCode = super.call();
+                hasFailed = exitCode != ExitCode.DONE.code();
+                return exitCode;
+            } finally {
+                if (hasFailed) {
+                    messages.print();
+                }
+            }
+        }
     }
 
     @Override
@@ -293,7 +313,7 @@ public final class LockCommand extends LeasingCommand {
     private void report(final String what, final ProcessTree.Outcome outcome) {
         if (outcome == ProcessTree.Outcome.SURVIVED) {
             terminal()
-                    .printNotice(
+                    .printError(
                             what + " survived SIGKILL, so the lease is not released; look for processes of another user"
                                     + " and for processes that hang in I/O");
         } else if (outcome != ProcessTree.Outcome.EMPTY) {

@@ -48,7 +48,7 @@ public final class PermitsCommand extends ClientCommand {
             names = "--wait",
             paramLabel = "TIME",
             defaultValue = "10s",
-            description = "How long to wait for the slots that are removed, up to 24h. Default: ${DEFAULT-VALUE}.")
+            description = "How long to wait for the slots that are removed. Default: ${DEFAULT-VALUE}.")
     private String wait;
 
     private Duration waitTime;
@@ -60,7 +60,7 @@ public final class PermitsCommand extends ClientCommand {
     @Override
     protected void prepare() {
         requireName(name);
-        waitTime = Durations.read("--wait", wait, 0);
+        waitTime = Durations.readWait(wait);
     }
 
     @Override

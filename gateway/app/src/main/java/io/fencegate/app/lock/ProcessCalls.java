@@ -53,6 +53,11 @@ final class ProcessCalls {
         call("setsid", 0, 0, 0, 0);
     }
 
+    /** Returns the id of a process's group, or -1. */
+    static int groupOf(final long pid) {
+        return call("getpgid", pid, 0, 0, 0);
+    }
+
     /** Removes a child from the process table if it has exited. */
     static void reap(final long pid) {
         call("waitpid", pid, 0, WNOHANG, 0);

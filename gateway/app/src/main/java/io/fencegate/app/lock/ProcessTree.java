@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -67,12 +68,20 @@ final class ProcessTree implements AutoCloseable {
 
     /** Sends SIGTERM to every process, and SIGKILL to those that are left when the grace period is over. */
     Outcome terminate(final BooleanSupplier isGraceOver) {
+        return terminate(isGraceOver, _ -> false);
+    }
+
+    /** Like the other form, but sends no SIGTERM to the processes that have already had one. */
+    Outcome terminate(final BooleanSupplier isGraceOver, final Predicate<ProcessHandle> hasHadSigterm) {
         if (!scan()) {
             return Outcome.EMPTY;
         }
         final Set<ProcessHandle> terminated = new HashSet<>();
         do {
-            members.stream().filter(terminated::add).forEach(ProcessHandle::destroy);
+            members.stream()
+                    .filter(terminated::add)
+                    .filter(hasHadSigterm.negate())
+                    .forEach(ProcessHandle::destroy);
             LockSupport.parkNanos(POLL_NS);
             if (!scan()) {
                 return Outcome.TERMINATED;

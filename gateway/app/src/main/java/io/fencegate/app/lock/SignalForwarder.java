@@ -2,9 +2,6 @@ package io.fencegate.app.lock;
 
 import io.fencegate.app.lifecycle.Signals;
 import io.fencegate.client.error.NotReachableException;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -96,8 +93,6 @@ final class SignalForwarder {
 
     /** Handles a signal, named without SIG. */
     void onSignal(final String name) {
-        // A program that was not running yet was not in the process group, and got no signal from the terminal.
-        final boolean wasRunning = target != null;
         final boolean isRepeated;
         synchronized (lock) {
             isRepeated = target == null && first != null;
@@ -105,29 +100,13 @@ final class SignalForwarder {
             if (waiter != null) {
                 waiter.interrupt();
             }
-            if (target != null && (!name.equals("INT") || !wasRunning || !isInForegroundGroup())) {
+            if (target != null) {
                 target.forward(name);
             }
         }
         if (isRepeated) {
             // Cancelling takes too long for the user. A shutdown hook still removes the driver's directory.
             Runtime.getRuntime().exit(SIGNAL_BASE + NUMBERS.get(name));
-        }
-    }
-
-    /**
-     * Returns whether this process is in the terminal's foreground group, where Ctrl-C reaches the program directly. It
-     * must not get SIGINT twice, because many programs abort on the second one.
-     */
-    private static boolean isInForegroundGroup() {
-        try {
-            final String stat = Files.readString(Path.of("/proc/self/stat"));
-            final String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-            final String group = fields[2];
-            final String terminalGroup = fields[5];
-            return group.equals(terminalGroup);
-        } catch (final IOException | ArrayIndexOutOfBoundsException elsewhere) {
-            return System.console() != null;
         }
     }
 }

@@ -80,7 +80,8 @@ final class SupervisedProcess {
         return supervisor.exitValue();
     }
 
-    /** Forwards a signal, named without SIG, only to the program, which may want to stop its workers in order. */
+    /** Has a signal, named without SIG, {@linkplain SignalDelivery delivered} only to the program, which may want to stop
+     * its workers in order. */
     void forward(final String signal) {
         state.addSignal(SignalForwarder.NUMBERS.get(signal));
     }

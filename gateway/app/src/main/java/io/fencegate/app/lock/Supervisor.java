@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * The process between {@code lock} and CMD. It terminates CMD's process tree when CMD exits, when {@code lock} requests
@@ -81,33 +82,55 @@ final class Supervisor {
     }
 
     private int run(final UserCommand command) throws IOException, InterruptedException {
+        final SignalDelivery delivery = new SignalDelivery();
         SignalForwarder.NUMBERS.forEach((name, number) -> Signals.handle(name, () -> {
-            if (!isStarted) {
+            if (isStarted) {
+                delivery.onOwnSignal(number);
+            } else {
                 state.addSignal(number);
             }
         }));
         final long signals = state.get(Slot.SIGNALS);
-        if (signals != 0) {
-            return SignalForwarder.SIGNAL_BASE + Long.numberOfTrailingZeros(signals);
+        if (signals != 0 || mustStop()) {
+            delivery.abandon();
+            return signals != 0
+                    ? SignalForwarder.SIGNAL_BASE + Long.numberOfTrailingZeros(signals)
+                    : ExitCode.REFUSED.code();
         }
-        if (mustStop()) {
-            return ExitCode.REFUSED.code();
-        }
-        final Process process = tree.start(command::start);
-        isStarted = true;
-        // CMD keeps the terminal and the process group; a SIGKILL or SIGSTOP to that group must not reach this process.
-        ProcessCalls.leaveSession();
+        final Process process = start(command, delivery);
         while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS) && !mustStop()) {
-            forwardSignals(process);
+            delivery.deliver(state.set(Slot.SIGNALS, 0), process);
             tree.reapOrphans();
         }
         final long stoppedNs = System.nanoTime();
-        final ProcessTree.Outcome outcome =
-                tree.terminate(() -> System.nanoTime() - stoppedNs >= graceNs || leftNs() <= 0);
+        final BooleanSupplier isGraceOver = () -> System.nanoTime() - stoppedNs >= graceNs || leftNs() <= 0;
+        final ProcessTree.Outcome outcome;
+        if (process.isAlive()) {
+            delivery.abandon();
+            outcome = tree.terminate(isGraceOver);
+        } else {
+            outcome = tree.terminate(isGraceOver, delivery.finish(leftNs() - leadNs));
+        }
         state.set(Slot.OUTCOME, outcome.ordinal() + 1);
         return outcome == ProcessTree.Outcome.SURVIVED && process.isAlive()
                 ? ExitCode.REFUSED.code()
                 : process.waitFor();
+    }
+
+    private Process start(final UserCommand command, final SignalDelivery delivery)
+            throws IOException, InterruptedException {
+        final Process process;
+        try {
+            process = tree.start(command::start);
+        } catch (final IOException refused) {
+            delivery.abandon();
+            throw refused;
+        }
+        isStarted = true;
+        // CMD keeps the terminal and the process group; a SIGKILL or SIGSTOP to that group must not reach this process.
+        ProcessCalls.leaveSession();
+        delivery.onStarted();
+        return process;
     }
 
     private boolean mustStop() {
@@ -127,20 +150,5 @@ final class Supervisor {
                 .parent()
                 .filter(parent -> parent.pid() == parentPid)
                 .isEmpty();
-    }
-
-    private void forwardSignals(final Process process) throws InterruptedException {
-        for (long signals = state.set(Slot.SIGNALS, 0); signals != 0; signals &= signals - 1) {
-            try {
-                new ProcessBuilder(
-                                "/bin/sh", "-c", "kill -" + Long.numberOfTrailingZeros(signals) + " " + process.pid())
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start()
-                        .waitFor();
-            } catch (final IOException noShell) {
-                process.destroy();
-            }
-        }
     }
 }

@@ -69,7 +69,10 @@ public final class ServerLog implements AutoCloseable {
         if (log != null && log.err == err) {
             log.print(log.line(level, message, fields));
         } else {
-            err.println(PREFIX + NameText.printable(message));
+            final String line = PREFIX + NameText.printable(message);
+            if (level == Level.ERROR || !HeldMessages.offer(err, line)) {
+                err.println(line);
+            }
         }
         err.flush();
     }

@@ -22,8 +22,17 @@ public final class Durations {
      * @throws CommandException USAGE if it is invalid or out of range
      */
     public static Duration read(final String option, final String text, final long minMs) {
+        return read(option, text, minMs, DAY_MS);
+    }
+
+    /** Like {@link #read}, for the {@code --wait} for a lease, which may last from 0 to a year. */
+    public static Duration readWait(final String text) {
+        return read("--wait", text, 0, 365 * DAY_MS);
+    }
+
+    private static Duration read(final String option, final String text, final long minMs, final long maxMs) {
         try {
-            return Duration.ofMillis(Readers.durationMs(minMs, DAY_MS).read(text));
+            return Duration.ofMillis(Readers.durationMs(minMs, maxMs).read(text));
         } catch (final IllegalArgumentException invalid) {
             throw new CommandException(ExitCode.USAGE, option + "=" + text + ": " + invalid.getMessage());
         }
