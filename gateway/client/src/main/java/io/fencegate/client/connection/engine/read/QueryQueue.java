@@ -60,11 +60,12 @@ final class QueryQueue<T> implements Task {
     /** Runs a step of a timed acquire. Once {@code waitNs} has passed, a silent server gets only the grace period. */
     T call(final String name, final long waitNs, final Function<FencegateClient, Request<T>> start) {
         final Query query = new Query(name, start);
-        loop.update(() -> {
+        loop.locked(() -> {
             loop.checkOpen();
-            queries.add(query);
+            return queries.add(query);
         });
-        if (!Futures.await(query.result, waitNs)) {
+        loop.callers().cycleUntil(query.result, waitNs);
+        if (!Futures.await(query.result, Math.max(0, waitNs - (System.nanoTime() - query.createdNs)))) {
             awaitGrace(query);
         }
         return Futures.join(query.result);
