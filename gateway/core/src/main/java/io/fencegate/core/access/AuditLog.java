@@ -1,7 +1,6 @@
 package io.fencegate.core.access;
 
 import io.fencegate.core.grant.ResourceName;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
@@ -26,6 +25,8 @@ public final class AuditLog {
     public static final String SECRET_FILE = "(secret-file)";
 
     static final int REFUSALS_PER_SECOND = 20;
+
+    private static final long MS_PER_SECOND = 1000;
 
     private final Consumer<String> lines;
     private long second;
@@ -94,8 +95,8 @@ public final class AuditLog {
     }
 
     private boolean isWithinLimit(final long nowMs) {
-        if (TimeUnit.MILLISECONDS.toSeconds(nowMs) != second) {
-            second = TimeUnit.MILLISECONDS.toSeconds(nowMs);
+        if (nowMs / MS_PER_SECOND != second) {
+            second = nowMs / MS_PER_SECOND;
             count = 0;
         }
         if (count == REFUSALS_PER_SECOND) {
