@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Asks the sequencer's status ports whether its nodes can use a floor from the clock. The commands cannot
@@ -49,23 +51,20 @@ final class BoundSealCheck {
                 ask(report.sequencer());
             }
         }
-        if (reports.values().stream()
-                .map(CompletableFuture::join)
-                .anyMatch(report -> report != null && report.process().containsKey("featureLevelHeld"))) {
+        final String held = nodesThat(process -> process.containsKey("featureLevelHeld"));
+        if (!held.isEmpty()) {
             throw new AssemblyException(
                     FailureKind.REFUSED,
-                    "this journal needs a token floor from the clock, which an earlier release cannot use;"
+                    "this journal needs a token floor from the clock, which an earlier release cannot use: nodes="
+                            + held + ";"
                             + " restart the sequencer's nodes without sequencer.feature.level, and run this command again");
         }
-        final List<String> outdated = reports.keySet().stream()
-                .filter(this::isOutdated)
-                .map(HostPort::toString)
-                .toList();
+        final String outdated = nodesThat(process -> !"clock".equals(process.get("boundFloors")));
         if (!outdated.isEmpty()) {
             throw new AssemblyException(
                     FailureKind.REFUSED,
                     "this journal needs a token floor from the clock, but sequencer nodes run an earlier"
-                            + " release, whose tickets would all be refused: nodes=" + String.join(",", outdated)
+                            + " release, whose tickets would all be refused: nodes=" + outdated
                             + "; upgrade them, and run this command again");
         }
     }
@@ -76,9 +75,12 @@ final class BoundSealCheck {
         }
     }
 
-    private boolean isOutdated(final HostPort node) {
-        final StatusReport report = reports.get(node).join();
-        return report != null && !"clock".equals(report.process().get("boundFloors"));
+    private String nodesThat(final Predicate<Map<String, String>> reported) {
+        return reports.entrySet().stream()
+                .filter(node -> node.getValue().join() != null
+                        && reported.test(node.getValue().join().process()))
+                .map(node -> node.getKey().toString())
+                .collect(Collectors.joining(","));
     }
 
     private static List<HostPort> nodesOf(final String endpoints) {
