@@ -15,6 +15,7 @@ import io.fencegate.storage.eventloop.RequestFuzz;
 import io.fencegate.storage.replay.FetchRequestFuzz;
 import io.fencegate.storage.replay.ReplayRequestFuzz;
 import io.fencegate.testsupport.Jvm;
+import io.fencegate.transport.datagram.SealedDatagramFuzz;
 import io.fencegate.transport.driver.server.IngressFuzz;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,6 +61,7 @@ class FuzzTest {
             Map.entry(CommandFuzz.class, CommandFuzz::fuzzerTestOneInput),
             Map.entry(EventFuzz.class, EventFuzz::fuzzerTestOneInput),
             Map.entry(IngressFuzz.class, IngressFuzz::fuzzerTestOneInput),
+            Map.entry(SealedDatagramFuzz.class, SealedDatagramFuzz::fuzzerTestOneInput),
             Map.entry(MemberStatusFuzz.class, MemberStatusFuzz::fuzzerTestOneInput),
             Map.entry(RespFuzz.class, RespFuzz::fuzzerTestOneInput),
             Map.entry(TicketFuzz.class, TicketFuzz::fuzzerTestOneInput),
