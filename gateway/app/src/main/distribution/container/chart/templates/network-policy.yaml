@@ -44,6 +44,10 @@ spec:
 {{- include "fencegate.networkPolicy" (dict "root" . "name" "sequencer") }}
     - from: {{- toYaml $clients | nindent 8 }}
       ports: [{protocol: UDP, port: 13110}, {protocol: TCP, port: 13110}]
+    - from:
+        - podSelector:
+            matchLabels: {{- include "fencegate.selector" (dict "root" . "name" "sequencer") | nindent 14 }}
+      ports: [{protocol: TCP, port: 13112}]
 {{- range $partition := until (int .Values.gateway.partitions) }}
 {{- $role := dict "root" $ "name" "gateway" "partition" $partition }}
 {{- include "fencegate.networkPolicy" $role }}

@@ -12,6 +12,7 @@ import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.plan.Role;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
+import io.fencegate.assembly.role.MemberAddresses;
 import io.fencegate.assembly.threads.Pinning;
 import io.fencegate.transport.driver.DriverSealing;
 import java.util.List;
@@ -67,6 +68,11 @@ public final class Host {
         } else {
             servers = new Servers(plan, Servers.Epoch.FIXED, pinning, components);
             endpoints = servers.start();
+            if (plan.preset() == Preset.SEQUENCER) {
+                MemberAddresses.SEQUENCER.serveReports(plan, report, components);
+            } else if (Servers.isGuardedMember(plan)) {
+                MemberAddresses.GATEWAY.serveReports(plan, report, components);
+            }
         }
         // 3. Start the proxy, and place the threads.
         final Optional<String> listen = proxy.map(own -> own.launch(endpoints));

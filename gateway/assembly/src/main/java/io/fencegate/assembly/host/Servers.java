@@ -253,14 +253,20 @@ public final class Servers {
                 && members.member().filter(GatewayMember::isLeader).isPresent();
     }
 
-    /** Returns once the member may start. With a sequencer, the registry finds an earlier state of its directory. */
+    /** Returns whether a plan runs a member without a sequencer, whose registry would find an earlier state of it. */
+    public static boolean isGuardedMember(final Plan plan) {
+        return plan.preset() == Preset.GATEWAY
+                && SequencerRegistry.endpointsOf(plan.configuration()).isEmpty();
+    }
+
+    /** Returns once the member may start. */
     private Optional<NodeGuard> guardOfSeparateMember() {
         if (plan.preset() != Preset.GATEWAY || plan.node().isEmpty()) {
             return Optional.empty();
         }
         final Path own = GatewayDirectory.member(plan.directory(), plan.node().getAsInt());
         final NodeGuard guard = new NodeGuard(List.of(own), NodeGuard.REFOUND);
-        if (SequencerRegistry.endpointsOf(plan.configuration()).isEmpty()) {
+        if (isGuardedMember(plan)) {
             guard.awaitStart(plan, MemberAddresses.GATEWAY, () -> "", components);
         }
         return Optional.of(guard);

@@ -3,15 +3,20 @@ package io.fencegate.assembly.role;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.control.ControlSealing;
+import io.fencegate.assembly.control.ControlServer;
 import io.fencegate.assembly.plan.Plan;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.FailureKind;
 import io.fencegate.assembly.secret.Listening;
+import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.assembly.secret.StoredSealing;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.replica.MemberConfig;
+import io.fencegate.transport.link.Sealing;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -19,6 +24,8 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds the addresses of a Raft cluster's members, and checks that this host can bind those that it runs. */
@@ -68,6 +75,36 @@ public enum MemberAddresses {
     /** Returns the addresses that the settings list, which may be none. */
     public List<MemberAddress> listed(final Configuration configuration) {
         return configuration.get(setting).stream().map(this::parse).toList();
+    }
+
+    /**
+     * Opens the control port of a separate role's node, if it has a seal key and peers. A peer that is a copy learns
+     * there that this node serves.
+     */
+    public void serveReports(final Plan plan, final Supplier<byte[]> report, final Components components) {
+        final Optional<SealKeyFile> keys = SealKeyFile.configured(plan.configuration());
+        final List<MemberAddress> members = listed(plan.configuration());
+        if (keys.isEmpty() || plan.node().isEmpty() || members.size() < 2) {
+            return;
+        }
+        final int id = plan.node().getAsInt();
+        components.add(new ControlServer(
+                OwnAddress.awaitOfNode(plan.configuration(), setting, id, components)
+                        .get(Settings.BIND_ADDRESS)
+                        .orElse(members.get(id).host()),
+                members.get(id).ingressPort(),
+                keys.get()::live,
+                new ControlSealing(sealingOf(plan), keys.get()),
+                (_, _) -> {
+                    throw new AssemblyException(FailureKind.UNREACHABLE, "runs a separate role");
+                },
+                report,
+                components.listener()));
+    }
+
+    Sealing sealingOf(final Plan plan) {
+        final StoredSealing.Role role = this == SEQUENCER ? StoredSealing.Role.SEQUENCER : StoredSealing.Role.GATEWAY;
+        return StoredSealing.open(plan.configuration(), plan.directory(), role);
     }
 
     /** Returns the role of the members, as their command and their status ports name it. */

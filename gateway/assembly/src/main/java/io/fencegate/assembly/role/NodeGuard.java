@@ -2,7 +2,6 @@ package io.fencegate.assembly.role;
 
 import io.fencegate.assembly.control.HostReports;
 import io.fencegate.assembly.plan.Plan;
-import io.fencegate.assembly.plan.Preset;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.AssemblyListener;
@@ -14,7 +13,6 @@ import io.fencegate.assembly.start.NodeFacts.Node;
 import io.fencegate.assembly.start.NodeFacts.Scope;
 import io.fencegate.assembly.start.StartRules;
 import io.fencegate.client.connection.address.HostPort;
-import io.fencegate.client.connection.address.StatusQuery;
 import io.fencegate.client.connection.address.StatusReport;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
@@ -31,8 +29,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,7 +56,6 @@ public final class NodeGuard {
     public static final String REFOUND = "see \"Restore a cluster\" in docs/operate/recovery.md";
 
     private static final String LOST = "state.lost";
-    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration PEER_INTERVAL = Duration.ofMillis(500);
     private static final Duration CREATION_INTERVAL = Duration.ofMillis(100);
 
@@ -123,7 +118,7 @@ public final class NodeGuard {
                 new NodeFacts(scope, found, () -> obstacle.get().isEmpty()))) {
             case START -> () -> {};
             case AWAIT_CREATION -> () -> awaitCreation(obstacle, components);
-            case AWAIT_MAJORITY -> () -> awaitMajority(plan, members, cluster.role(), components);
+            case AWAIT_MAJORITY -> () -> awaitMajority(plan, members, cluster, components);
             case REFUSE_ROLLED_BACK -> throw lost(storedProof());
             case REFUSE_COPY -> throw new AssemblyException(FailureKind.INVALID, copyText(copies(), ""));
             case REFUSE_NOT_CREATED ->
@@ -144,18 +139,22 @@ public final class NodeGuard {
     }
 
     private void awaitMajority(
-            final Plan plan, final List<MemberAddress> members, final String role, final Components components) {
+            final Plan plan,
+            final List<MemberAddress> members,
+            final MemberAddresses cluster,
+            final Components components) {
         final int node = plan.node().getAsInt();
-        // Separate roles have no control port.
-        final Function<HostPort, CompletableFuture<StatusReport>> query = plan.preset() == Preset.SERVER
-                ? HostReports.of(plan.configuration(), plan.directory())::ask
-                : other -> StatusQuery.start(other, QUERY_TIMEOUT);
+        final HostReports reports = new HostReports(cluster.sealingOf(plan));
         components
                 .listener()
-                .onBackgroundEvent(Event.warning(copyText(nodes, " It starts once a majority serves without it.")));
+                .onBackgroundEvent(
+                        Event.warning(
+                                copyText(
+                                        nodes,
+                                        " It starts once a majority serves without it, and it can reach that majority on TCP port P+2.")));
         while (!copies().isEmpty()
                 && IntStream.range(0, members.size())
-                        .noneMatch(other -> other != node && isReady(members.get(other), role, query))) {
+                        .noneMatch(other -> other != node && isReady(members.get(other), cluster.role(), reports))) {
             components.pause(PEER_INTERVAL);
         }
     }
@@ -268,12 +267,9 @@ public final class NodeGuard {
                 + textOf(copies.stream().map(NodeGuard::originFile).toList()) + ". Otherwise " + remedy;
     }
 
-    private static boolean isReady(
-            final MemberAddress member,
-            final String role,
-            final Function<HostPort, CompletableFuture<StatusReport>> query) {
-        return query
-                .apply(HostPort.parse("member", member.endpoint(member.ingressPort()), 0))
+    private static boolean isReady(final MemberAddress member, final String role, final HostReports reports) {
+        return reports
+                .ask(HostPort.parse("member", member.endpoint(member.ingressPort()), 0))
                 .thenApply(StatusReport::servers)
                 .exceptionally(down -> List.of())
                 .join()

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.assembly.FakeStatusPort;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.control.ControlSealing;
@@ -26,11 +27,7 @@ import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.replica.MemberConfig;
 import io.fencegate.transport.link.Sealing;
-import io.fencegate.transport.net.PortPlaceholder;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,17 +155,7 @@ final class ForgedReportTest {
     }
 
     private void serveStatusPort() throws IOException {
-        PortPlaceholder.beforeBind(PortPlaceholder.Protocol.TCP, port + 3);
-        final ServerSocket status = components.add(new ServerSocket(port + 3, 0, InetAddress.getByName("127.0.0.1")));
-        Thread.ofPlatform().daemon().start(() -> {
-            while (!status.isClosed()) {
-                try (Socket caller = status.accept()) {
-                    caller.getOutputStream().write(report());
-                } catch (final IOException closed) {
-                    // The test has ended.
-                }
-            }
-        });
+        FakeStatusPort.serve(port + 3, this::report, components);
     }
 
     private void serveControlPort(final SealKeyFile file) {

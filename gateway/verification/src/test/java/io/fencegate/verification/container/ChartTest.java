@@ -150,10 +150,11 @@ final class ChartTest {
                 find(objects, "Service", "a-proxy").at("spec.selector"));
     }
 
-    @Test
-    void onlyTheServersReachEachOthersControlPort() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"server, a-server", "roles, a-sequencer"})
+    void onlyTheServersReachEachOthersControlPort(final String mode, final String name) throws Exception {
         final Node policy =
-                find(render("--set mode=server"), "NetworkPolicy", "a-server").at("spec");
+                find(render("--set mode=" + mode), "NetworkPolicy", name).at("spec");
 
         assertEquals(
                 List.of(policy.at("podSelector")),
