@@ -16,6 +16,7 @@ final class FakeStatusPort implements AutoCloseable {
     private final Map<String, String> process = new ConcurrentHashMap<>(Map.of("cluster", "c1"));
     private final ServerSocket listener;
     private volatile List<Map<String, String>> servers = List.of();
+    private int queries;
 
     /** Port 0 picks a free one. */
     FakeStatusPort(final int port) throws IOException {
@@ -46,7 +47,12 @@ final class FakeStatusPort implements AutoCloseable {
         servers = List.of(Map.of("role", "proxy", "listen", "0.0.0.0:" + port));
     }
 
+    synchronized int queries() {
+        return queries;
+    }
+
     private synchronized String text() {
+        queries++;
         return new StatusReport(new HashMap<>(process), servers).format();
     }
 

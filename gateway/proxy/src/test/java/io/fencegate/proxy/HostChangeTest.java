@@ -15,9 +15,12 @@ import io.fencegate.client.connection.address.GatewayAddress;
 import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.HostTracker;
+import io.fencegate.client.connection.address.StatusQuery;
+import io.fencegate.client.connection.address.StatusReport;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.gateway.GatewaySession;
 import io.fencegate.client.gateway.LeaderFinder;
+import io.fencegate.client.relay.Topology;
 import io.fencegate.proxy.engine.ClientBackend;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.testkit.EmbeddedFencegate;
@@ -26,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -157,6 +161,35 @@ class HostChangeTest {
     }
 
     @Test
+    void aHostsProxyTakesOnlyAuthenticatedAddressesAndAsksForThemOnlyAfterAChange() throws Exception {
+        final FakeStatusPort open = add(new FakeStatusPort(0));
+        final FakeStatusPort link = add(new FakeStatusPort(0));
+        for (final FakeStatusPort port : List.of(open, link)) {
+            port.report(0, open.address(), "");
+            port.reportProxy(7379);
+        }
+        final AtomicInteger links = new AtomicInteger();
+        final HostTracker hosts = add(FencegateClient.newHostTracker(
+                ClientConfig.of("").withSequencer("0=" + open.address()), Duration.ofMillis(5)));
+        hosts.learnProxies(_ -> {
+            links.incrementAndGet();
+            return reportOf(HostPort.parse("link", link.address(), 0));
+        });
+        hosts.onMissed();
+        Await.until(() -> open.queries() > 3);
+        assertEquals(1, links.get());
+
+        open.report(RESIZED, open.address(), "");
+        open.reportProxy(7380);
+        Await.until(() -> links.get() > 2);
+        assertEquals(new Topology("c1", 0, List.of("127.0.0.1:7379")), hosts.topology());
+
+        link.reportProxy(7380);
+        link.report(RESIZED, open.address(), "");
+        Await.until(() -> hosts.topology().equals(new Topology("c1", RESIZED, List.of("127.0.0.1:7380"))));
+    }
+
+    @Test
     void aUrlMayListAnyOneNodeOfASequencerWithoutStatusPorts() {
         servers = add(EmbeddedFencegate.start(3));
         final List<HostPort> nodes =
@@ -206,8 +239,15 @@ class HostChangeTest {
     }
 
     private TlsProxy startProxy(final ClientConfig config) throws Exception {
-        return add(
-                new TlsProxy(ClientBackend.connectOnHost(config), certificate, null, ProxyConfig.JAVA_CLIENTS_DEFAULT));
+        return add(new TlsProxy(
+                ClientBackend.connectOnHost(config, HostChangeTest::reportOf),
+                certificate,
+                null,
+                ProxyConfig.JAVA_CLIENTS_DEFAULT));
+    }
+
+    private static CompletableFuture<StatusReport> reportOf(final HostPort host) {
+        return StatusQuery.start(host, Duration.ofSeconds(10));
     }
 
     private <T extends AutoCloseable> T add(final T component) {

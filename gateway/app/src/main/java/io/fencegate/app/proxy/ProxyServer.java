@@ -10,6 +10,7 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.control.HostReports;
 import io.fencegate.assembly.control.ProxyState;
 import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.driver.ProxyCountersFile;
@@ -199,7 +200,9 @@ public final class ProxyServer implements HostProxy {
                     .withLogin(login);
             proxy = threads.launch(() -> Proxy.launch(
                     config,
-                    isRestarted ? ClientBackend.connectOnHost(client) : ClientBackend.connect(client),
+                    isRestarted
+                            ? ClientBackend.connectOnHost(client, HostReports.of(configuration, plan.directory())::ask)
+                            : ClientBackend.connect(client),
                     this::onFailure));
         } catch (final IllegalArgumentException | UncheckedIOException unusable) {
             throw new ConfigurationException(unusable.getMessage());

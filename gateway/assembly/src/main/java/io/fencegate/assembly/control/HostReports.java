@@ -49,6 +49,8 @@ public final class HostReports {
      * @return completes as for {@link #askForProven}
      */
     public CompletableFuture<StatusReport> ask(final HostPort other) {
+        // This also lets the sealing notice that the cluster has been sealed since it was opened.
+        host.keys(Connection.REPORT_PURPOSE);
         return host.isSealed() ? askForProven(other) : StatusQuery.start(other, Duration.ofMillis(CONNECT_TIMEOUT_MS));
     }
 

@@ -2,7 +2,9 @@ package io.fencegate.proxy.engine;
 
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.HostTracker;
+import io.fencegate.client.connection.address.StatusReport;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.relay.Topology;
 import io.fencegate.proxy.backend.Backend;
@@ -28,8 +30,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
@@ -62,13 +67,11 @@ public final class ClientBackend implements Backend {
     private boolean isStarted;
     private boolean isClosed;
 
-    private ClientBackend(final ClientConfig config, final BackendLimits limits, final boolean isOnHost) {
+    private ClientBackend(final ClientConfig config, final BackendLimits limits, final Consumer<HostTracker> setUp) {
         this.config = config;
         datagramsDropped = DriverSealing.droppedCounter(config.aeronDirectoryName());
         hosts = FencegateClient.newHostTracker(config, HostTracker.PROXY_INTERVAL);
-        if (isOnHost) {
-            hosts.learnProxies();
-        }
+        setUp.accept(hosts);
         workers = new LoginWorkers(config, hosts);
         final Login login = config.login().derivingKeysOn(this::deriveOwnKey);
         context = new BackendContext(limits, config.callTimeoutNs());
@@ -91,22 +94,27 @@ public final class ClientBackend implements Backend {
         return connect(config, BackendLimits.DEFAULT);
     }
 
-    /** Like {@link #connect(ClientConfig)}, for the proxy of a cluster's host. It reports the other hosts' proxies. */
-    public static Backend connectOnHost(final ClientConfig config) {
-        return connect(config, BackendLimits.DEFAULT, true);
+    /**
+     * Like {@link #connect(ClientConfig)}, for the proxy of a cluster's host. It reports the other hosts' proxies.
+     *
+     * @param reports reads a host's status report over an authenticated link
+     */
+    public static Backend connectOnHost(
+            final ClientConfig config, final Function<HostPort, CompletableFuture<StatusReport>> reports) {
+        return connect(config, BackendLimits.DEFAULT, hosts -> hosts.learnProxies(reports));
     }
 
     static ClientBackend connect(final ClientConfig config, final BackendLimits limits) {
-        return connect(config, limits, false);
+        return connect(config, limits, _ -> {});
     }
 
     private static ClientBackend connect(
-            final ClientConfig config, final BackendLimits limits, final boolean isOnHost) {
+            final ClientConfig config, final BackendLimits limits, final Consumer<HostTracker> setUp) {
         if (config.ingressEndpoints() == null || config.gatewayChannel() == null) {
             throw new IllegalArgumentException("the proxy needs a sequencer and a gateway: "
                     + "set client.sequencer.endpoints and client.gateway.channel");
         }
-        final ClientBackend backend = new ClientBackend(config, limits, isOnHost);
+        final ClientBackend backend = new ClientBackend(config, limits, setUp);
         // The first duty cycle connects to the media drivers, which the event loop should not have to do.
         backend.runWhile(() -> config.login().principal().isNamed() && !backend.hasLoggedIn(), FIRST_LOGIN_TIMEOUT_NS);
         backend.isStarted = true;

@@ -11,10 +11,15 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Follows a cluster's host list through replacements and resizes, by reading the hosts' status ports. It starts when a
@@ -46,6 +51,7 @@ public final class HostTracker implements HostSource, AutoCloseable {
     private static final long SILENCE_MAX_NS = TimeUnit.MINUTES.toNanos(2);
 
     private final Set<HostPort> asked = new HashSet<>();
+    private final Map<HostPort, StatusReport> authenticatedReports = new ConcurrentHashMap<>();
 
     /** Keeps lists in order. Unlike the tracker's own lock, it is held while a media driver starts. */
     private final Object publishing = new Object();
@@ -61,6 +67,7 @@ public final class HostTracker implements HostSource, AutoCloseable {
     private final SpareDriver spareDriver;
     private volatile ServerList current = ServerList.CONFIGURED;
     private volatile Topology topology = Topology.UNKNOWN;
+    private volatile Function<HostPort, CompletableFuture<StatusReport>> authenticated;
     private volatile boolean isMissed;
     private volatile long heardNs;
     private KnownHosts hosts;
@@ -93,8 +100,14 @@ public final class HostTracker implements HostSource, AutoCloseable {
         Heap.prepareRetries();
     }
 
-    /** Makes the tracker ask every host for its proxy. */
-    public synchronized void learnProxies() {
+    /**
+     * Makes the tracker ask every host for its proxy. Clients send their secrets to those addresses, so the tracker then
+     * uses only reports from an authenticated source, and a status port only shows when to ask that again.
+     *
+     * @param source completes within its own timeout
+     */
+    public synchronized void learnProxies(final Function<HostPort, CompletableFuture<StatusReport>> source) {
+        authenticated = source;
         learnsProxies = true;
     }
 
@@ -103,7 +116,7 @@ public final class HostTracker implements HostSource, AutoCloseable {
         return current;
     }
 
-    /** Returns the same object until it changes. It has proxies only after {@link #learnProxies()}. */
+    /** Returns the same object until it changes. It has proxies only after {@link #learnProxies}. */
     public Topology topology() {
         return topology;
     }
@@ -203,17 +216,29 @@ public final class HostTracker implements HostSource, AutoCloseable {
 
     private void query(final HostPort host) {
         try {
-            final StatusReport report = StatusQuery.read(host, System.nanoTime() + QUERY_TIMEOUT_NS);
+            final StatusReport report = read(host);
             synchronized (publishing) {
                 publish(onReport(host, report));
             }
-        } catch (final UncheckedIOException | IllegalArgumentException unusable) {
+        } catch (final UncheckedIOException | CompletionException | IllegalArgumentException unusable) {
             // The host is down, or is no Fencegate server. The next round asks the others.
         } finally {
             synchronized (this) {
                 asked.remove(host);
             }
         }
+    }
+
+    private StatusReport read(final HostPort host) {
+        final StatusReport shown = StatusQuery.read(host, System.nanoTime() + QUERY_TIMEOUT_NS);
+        if (authenticated == null) {
+            return shown;
+        }
+        final StatusReport last = authenticatedReports.get(host);
+        if (last == null || !KnownHosts.addressesIn(host, last).equals(KnownHosts.addressesIn(host, shown))) {
+            authenticatedReports.put(host, authenticated.apply(host).join());
+        }
+        return authenticatedReports.get(host);
     }
 
     /** Returns whether the client needs the spare driver. */

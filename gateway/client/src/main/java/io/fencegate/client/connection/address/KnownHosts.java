@@ -126,6 +126,17 @@ final class KnownHosts {
         return true;
     }
 
+    /** Returns all that {@link #onReport} reads from a report. */
+    static List<String> addressesIn(final HostPort sender, final StatusReport report) {
+        return Stream.concat(
+                        Stream.of("cluster", "hostsVersion", "nextHosts").map(report.process()::get),
+                        Stream.of(
+                                report.sequencer(),
+                                GatewayDiscovery.gatewaysOf(report, sender),
+                                proxyOf(sender, report)))
+                .toList();
+    }
+
     private void adopt(final long newVersion, final List<HostPort> newNodes, final List<String> partitions) {
         final boolean isFirst = version < 0;
         final String endpoints = IntStream.range(0, newNodes.size())
