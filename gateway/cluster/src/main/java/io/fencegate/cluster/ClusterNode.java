@@ -197,11 +197,6 @@ public final class ClusterNode implements AutoCloseable {
         idleStrategies.flush();
     }
 
-    /** {@return this node's member ID, counted from 0} */
-    public int memberId() {
-        return config.memberId();
-    }
-
     /** {@return whether this node considers itself the leader, which may be out of date during a partition} */
     public boolean isLeader() {
         final ConsensusModule module = consensusModule;

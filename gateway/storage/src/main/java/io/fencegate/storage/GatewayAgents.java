@@ -24,7 +24,7 @@ import io.fencegate.storage.eventloop.EventLoopAgent;
 import io.fencegate.storage.eventloop.GatewayCounters;
 import io.fencegate.storage.eventloop.Handover;
 import io.fencegate.storage.eventloop.OlderRecords;
-import io.fencegate.storage.eventloop.ResourceInquiry;
+import io.fencegate.storage.eventloop.PositionInquiry;
 import io.fencegate.storage.replay.ReaderWakeUps;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.storage.replay.ReplayBounds;
@@ -82,7 +82,7 @@ public final class GatewayAgents implements AutoCloseable {
 
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final List<AutoCloseable> backgroundRunners = new ArrayList<>();
-    private final ResourceInquiry inquiry = new ResourceInquiry();
+    private final PositionInquiry inquiry = new PositionInquiry();
     private final OlderRecords olderRecords = new OlderRecords();
     private final ParkSignal admissionSignal = new ParkSignal();
     private final GatewayConfig config;
@@ -277,8 +277,8 @@ public final class GatewayAgents implements AutoCloseable {
         return counters;
     }
 
-    /** {@return the replay agent's lookups in the fence table, which the event loop's thread must complete} */
-    public ResourceInquiry inquiry() {
+    /** {@return the replay agent's requests for the position, which the event loop's thread must complete} */
+    public PositionInquiry inquiry() {
         return inquiry;
     }
 

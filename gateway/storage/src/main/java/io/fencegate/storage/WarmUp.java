@@ -24,7 +24,7 @@ import io.fencegate.storage.eventloop.GatewayCounters;
 import io.fencegate.storage.eventloop.Handover;
 import io.fencegate.storage.eventloop.OlderRecords;
 import io.fencegate.storage.eventloop.ReadPosition;
-import io.fencegate.storage.eventloop.ResourceInquiry;
+import io.fencegate.storage.eventloop.PositionInquiry;
 import io.fencegate.storage.eventloop.Served;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.session.Session;
@@ -102,7 +102,7 @@ public final class WarmUp {
         eventLoop = new EventLoopAgent(
                 limits,
                 handover,
-                new ResourceInquiry(),
+                new PositionInquiry(),
                 new OlderRecords(),
                 counters,
                 clock,

@@ -25,8 +25,4 @@ public final class OutputOptions {
     public boolean json() {
         return json;
     }
-
-    boolean help() {
-        return help;
-    }
 }

@@ -7,7 +7,7 @@ import io.fencegate.replica.log.Leadership;
 import io.fencegate.replica.log.LogAdapter;
 import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.transfer.LeaderStatus;
-import io.fencegate.storage.eventloop.ResourceInquiry;
+import io.fencegate.storage.eventloop.PositionInquiry;
 import io.fencegate.storage.replay.ReplayBounds;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -225,7 +225,7 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
 
     /** Fetches, lists and the ends of replays are reads, so they wait for a barrier too. */
     private int completeInquiry() {
-        final ResourceInquiry inquiry = replica.agents().inquiry();
+        final PositionInquiry inquiry = replica.agents().inquiry();
         if (!inquiry.isAsked()) {
             return 0;
         }
@@ -237,6 +237,6 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
             return 0;
         }
         inquiryBarrier = 0;
-        return inquiry.complete(replica.state().fences(), replica.state().position());
+        return inquiry.complete(replica.state().position());
     }
 }

@@ -44,11 +44,6 @@ public final class BootstrapTracker {
         return isBootstrapped;
     }
 
-    /** Returns the 62-bit digest of this node's configuration, which equals the cluster's after bootstrap. */
-    public long digest() {
-        return digest;
-    }
-
     /** Returns the digest for a snapshot, which {@link #restore} takes. */
     public long storedDigest() {
         return isRestoring ? digest | RESTORING_IN_DIGEST : digest;

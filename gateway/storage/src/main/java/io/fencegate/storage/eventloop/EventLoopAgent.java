@@ -48,7 +48,7 @@ public final class EventLoopAgent implements Agent {
     private final AtomicReference<Served> recoveredState = new AtomicReference<>();
     private final SessionLimits limits;
     private final Handover handover;
-    private final ResourceInquiry inquiry;
+    private final PositionInquiry inquiry;
     private final OlderRecords olderRecords;
     private final GatewayCounters counters;
     private final NanoClock clock;
@@ -71,7 +71,7 @@ public final class EventLoopAgent implements Agent {
      * Creates an event loop that refuses clients with {@code RECOVERING} until {@link #serve} or {@link #lead}.
      *
      * @param handover delivers admitted clients, and takes back those whose sessions have ended
-     * @param inquiry the replay agent's lookups in the fence table
+     * @param inquiry the replay agent's requests for the journal's position
      * @param olderRecords fetches records of older segments through the replay agent
      * @param clock a monotonic clock
      * @param epochClock the wall clock, used only for the records' timestamps and the heartbeat counter
@@ -79,7 +79,7 @@ public final class EventLoopAgent implements Agent {
     public EventLoopAgent(
             final SessionLimits limits,
             final Handover handover,
-            final ResourceInquiry inquiry,
+            final PositionInquiry inquiry,
             final OlderRecords olderRecords,
             final GatewayCounters counters,
             final NanoClock clock,
@@ -258,7 +258,7 @@ public final class EventLoopAgent implements Agent {
             return 0;
         }
         final Served recovered = recoveredState.getPlain();
-        return inquiry.complete(recovered.fences(), recovered.journal().position());
+        return inquiry.complete(recovered.journal().position());
     }
 
     private int admitClient() {

@@ -1,8 +1,6 @@
 package io.fencegate.storage.replay;
 
-import io.fencegate.storage.eventloop.ResourceInquiry;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
+import io.fencegate.storage.eventloop.PositionInquiry;
 
 /**
  * Makes reads linearizable, by a round trip through the event loop. A member of a replicated gateway responds only once
@@ -11,16 +9,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The replay agent's thread; does not allocate.
  */
 final class Barrier {
-    /** The inquiry needs a name, but only its position is used. */
-    private static final DirectBuffer ANY_NAME = new UnsafeBuffer(new byte[] {'-'});
-
-    private final ResourceInquiry inquiry;
+    private final PositionInquiry inquiry;
     private long requested;
     private long started;
     private long passed;
     private long positionAppended;
 
-    Barrier(final ResourceInquiry inquiry) {
+    Barrier(final PositionInquiry inquiry) {
         this.inquiry = inquiry;
     }
 
@@ -47,7 +42,7 @@ final class Barrier {
             passed = started;
             work++;
         }
-        if (started == passed && requested > started && inquiry.ask(ANY_NAME, ANY_NAME.capacity())) {
+        if (started == passed && requested > started && inquiry.ask()) {
             started++;
             work++;
         }

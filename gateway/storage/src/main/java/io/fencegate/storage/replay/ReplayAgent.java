@@ -5,7 +5,7 @@ import io.fencegate.storage.eventloop.ClientChannel;
 import io.fencegate.storage.eventloop.GatewayCounters;
 import io.fencegate.storage.eventloop.Handover;
 import io.fencegate.storage.eventloop.OlderRecords;
-import io.fencegate.storage.eventloop.ResourceInquiry;
+import io.fencegate.storage.eventloop.PositionInquiry;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.storage.trunk.Trunk;
@@ -68,7 +68,7 @@ public final class ReplayAgent implements Agent {
     public ReplayAgent(
             final ReplaySource source,
             final Handover handover,
-            final ResourceInquiry inquiry,
+            final PositionInquiry inquiry,
             final OlderRecords olderRecords,
             final GatewayCounters counters,
             final ReaderWakeUps wakeUps,

@@ -18,7 +18,7 @@ import io.fencegate.storage.eventloop.EventLoopAgent;
 import io.fencegate.storage.eventloop.GatewayCounters;
 import io.fencegate.storage.eventloop.Handover;
 import io.fencegate.storage.eventloop.OlderRecords;
-import io.fencegate.storage.eventloop.ResourceInquiry;
+import io.fencegate.storage.eventloop.PositionInquiry;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
@@ -68,7 +68,7 @@ class AdmissionByHandTest {
         line = new EventLoopAgent(
                 fixture.limits,
                 handover,
-                new ResourceInquiry(),
+                new PositionInquiry(),
                 new OlderRecords(),
                 counters,
                 SystemNanoClock.INSTANCE,

@@ -31,7 +31,7 @@ import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.storage.eventloop.GatewayCounters;
 import io.fencegate.storage.eventloop.Handover;
 import io.fencegate.storage.eventloop.OlderRecords;
-import io.fencegate.storage.eventloop.ResourceInquiry;
+import io.fencegate.storage.eventloop.PositionInquiry;
 import io.fencegate.storage.eventloop.Served;
 import io.fencegate.storage.flow.DutyCycle;
 import io.fencegate.storage.recovery.FenceRecovery;
@@ -82,7 +82,7 @@ class EventLoopByHandTest {
     private SyncAgent recordSync;
     private WireClient alice;
     private GatewayCounters counters;
-    private final ResourceInquiry inquiry = new ResourceInquiry();
+    private final PositionInquiry inquiry = new PositionInquiry();
     private final OlderRecords older = new OlderRecords();
     private ReplayAgent replayAgent;
     private int replayTurns;

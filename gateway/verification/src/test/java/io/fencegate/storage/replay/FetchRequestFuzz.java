@@ -16,7 +16,7 @@ import io.fencegate.journal.JournalConfig;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.storage.admission.LoginFuzz;
 import io.fencegate.storage.durability.Durability;
-import io.fencegate.storage.eventloop.ResourceInquiry;
+import io.fencegate.storage.eventloop.PositionInquiry;
 import io.fencegate.verification.fuzz.Listener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -97,7 +97,7 @@ public final class FetchRequestFuzz {
             source.doWork(0, true);
         }
         final ReadContext context =
-                new ReadContext(source, new Barrier(new ResourceInquiry()), LoginFuzz.counters(), null, 1);
+                new ReadContext(source, new Barrier(new PositionInquiry()), LoginFuzz.counters(), null, 1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             CloseHelper.closeAll(source, journal);
             IoUtil.delete(directory.toFile(), true);
