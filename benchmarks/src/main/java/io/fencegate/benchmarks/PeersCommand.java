@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "Compare fenced writes and locks with other systems.",
             "The systems alternate in one run, with the same load and durability. A peer that benchmarks/peers/install"
                     + " has not installed is reported as skipped.",
-            "With --replicated, every system has three members and syncs each write of a pipelined writer.",
+            "With --replicated, three gateway members are compared with an Aeron Cluster that only echoes.",
             "With --jobs, whole jobs such as lock, write and unlock are compared with Redis and Valkey, and a contended"
                     + " lock and three hosts with etcd and ZooKeeper.",
             "With --fleet, thousands of clients hold locks over TLS while the three servers are killed and restarted."
@@ -58,7 +58,7 @@ final class PeersCommand implements Callable<Integer> {
             paramLabel = "NAME",
             description =
                     "Systems to compare with. With --jobs: redis, valkey, etcd, zookeeper, or fencegate for no peer;"
-                            + " with --replicated: echo, etcd, zookeeper; with --fleet: fencegate, zookeeper (default: all).")
+                            + " with --replicated: echo; with --fleet: fencegate, zookeeper (default: all).")
     private List<String> names = List.of();
 
     @Option(
@@ -177,7 +177,7 @@ final class PeersCommand implements Callable<Integer> {
         @Option(
                 names = "--replicated",
                 required = true,
-                description = "Compare a replicated gateway with an echoing Aeron Cluster, etcd and ZooKeeper.")
+                description = "Compare a replicated gateway with an echoing Aeron Cluster.")
         private boolean isChosen;
 
         @Option(

@@ -10,16 +10,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The baseline of a replicated gateway: three {@link EchoMember}s, with this JVM's flags and the members' Aeron settings. */
-public final class EchoCluster implements PeerCluster {
+public final class EchoCluster {
     private static final Path MEMORY = Path.of("/dev/shm");
 
-    @Override
-    public String missing() {
-        return null;
-    }
+    private EchoCluster() {}
 
-    @Override
-    public ServerGroup start(final Scratch scratch) throws IOException {
+    /** Starts the members, and waits until they are ready. The caller closes the scratch after them. */
+    public static ServerGroup start(final Scratch scratch) throws IOException {
         final Path buffers =
                 Files.createTempDirectory(Files.isWritable(MEMORY) ? MEMORY : scratch.directory(), "fencegate-echo-");
         scratch.include(buffers);

@@ -1,14 +1,13 @@
 package io.fencegate.benchmarks.peers.server;
 
-import io.fencegate.benchmarks.run.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One etcd, or a cluster of three, with its defaults: its log is synced before a write is acknowledged. */
-public final class EtcdServer implements PeerServer, PeerCluster {
+/** An etcd server with its defaults: its log is synced before a write is acknowledged. */
+public final class EtcdServer implements PeerServer {
     private static final String PROGRAM = "etcd";
 
     private final Programs programs;
@@ -30,19 +29,6 @@ public final class EtcdServer implements PeerServer, PeerCluster {
         final int port = ServerProcess.freePort();
         final List<String> command = command(0, directory, url(port), List.of(ServerProcess.freePort()));
         return ServerProcess.start(command, directory, port);
-    }
-
-    @Override
-    public ServerGroup start(final Scratch scratch) throws IOException {
-        return ServerGroup.start(
-                scratch.directory(),
-                2,
-                (member, directory, ports) -> command(
-                        member,
-                        directory,
-                        url(ports.get(member)),
-                        ports.stream().map(port -> port + 1).toList()),
-                ServerProcess::takesConnections);
     }
 
     /** Returns the command of a member. Its URLs for clients are separated by commas. */
