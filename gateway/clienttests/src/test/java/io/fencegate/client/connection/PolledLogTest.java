@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logs that campaign against real servers. One thread polls all of them, so a call that blocked would never end. */
 @Tag("system")
@@ -163,24 +165,25 @@ class PolledLogTest {
     }
 
     /**
-     * The warm-up, a new largest burst and the JIT compiler each allocate once, so one quiet round is the proof. A round
-     * polls only the logs: a client's poll also runs the test kit's media driver, in which Aeron allocates iterators.
+     * The warm-up, a new largest burst and the JIT compiler each allocate once, so one quiet round is the proof. A
+     * client's poll also runs the media driver: over IPC the test kit's, and over UDP its own.
      */
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Tag("aeron")
-    void aSteadyHolderAndAWaitingStandbyAllocateNothing(final EmbeddedFencegate kit) {
-        final Node holder = lead(kit.url(), "steady", TTL);
-        final Node standby = standBy(kit.url(), "steady", holder);
+    void aSteadyHolderAndAWaitingStandbyAllocateNothing(final boolean isUdp, final EmbeddedFencegate kit) {
+        final String url = isUdp ? kit.udpUrl() : kit.url();
+        final Node holder = lead(url, "steady-" + isUdp, TTL);
+        final Node standby = standBy(url, "steady-" + isUdp, holder);
         final List<Long> allocated = new ArrayList<>();
         while (!allocated.contains(0L)) {
             assertTrue(allocated.size() < 100, () -> "bytes in each round: " + allocated);
-            pollAll();
             final long last = holder.count + 2000;
             final long before = THREADS.getCurrentThreadAllocatedBytes();
             while (holder.count < last || standby.count < last) {
                 assertTrue(holder.log.isHolder());
                 final int offered = holder.offered < last && holder.offerNext() >= 0 ? 1 : 0;
-                idle.idle(offered + holder.log.poll() + standby.log.poll());
+                idle.idle(offered + pollAll());
             }
             final long after = THREADS.getCurrentThreadAllocatedBytes();
             allocated.add(after - before);

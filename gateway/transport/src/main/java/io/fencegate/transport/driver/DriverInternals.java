@@ -5,12 +5,15 @@ import io.aeron.LogBuffers;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
+import io.aeron.driver.Receiver;
 import io.aeron.driver.Sender;
 import io.aeron.driver.buffer.LogFactory;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.function.UnaryOperator;
 import org.agrona.concurrent.Agent;
 
 /**
@@ -40,6 +43,15 @@ public final class DriverInternals {
     private static final Field MTU_LENGTH =
             MEMBERS.reflectedField("io.aeron.driver.NetworkPublication", "mtuLength", int.class);
 
+    private static final VarHandle DATA_POLLER =
+            MEMBERS.field("io.aeron.driver.Receiver", "dataTransportPoller", Object.class);
+    private static final VarHandle CONTROL_POLLER =
+            MEMBERS.field("io.aeron.driver.Sender", "controlTransportPoller", Object.class);
+    private static final Field DATA_SOCKETS = MEMBERS.reflectedField(
+            "io.aeron.driver.media.DataTransportPoller", "channelAndTransports", ArrayList.class);
+    private static final Field CONTROL_SOCKETS =
+            MEMBERS.reflectedField("io.aeron.driver.media.ControlTransportPoller", "transports", ArrayList.class);
+
     private DriverInternals() {}
 
     /** Throws an {@link IllegalStateException} if the Aeron on the class path lacks one of the members. */
@@ -63,6 +75,22 @@ public final class DriverInternals {
     /** Sends what has been published, and returns the number of bytes. */
     static int send(final Sender sender, final long nowNs) throws Throwable {
         return (int) DO_SEND.invokeExact(sender, nowNs);
+    }
+
+    static void replaceSockets(final Receiver receiver, final UnaryOperator<ArrayList<?>> replacement) {
+        replace(DATA_SOCKETS, DATA_POLLER.get(receiver), replacement);
+    }
+
+    static void replaceSockets(final Sender sender, final UnaryOperator<ArrayList<?>> replacement) {
+        replace(CONTROL_SOCKETS, CONTROL_POLLER.get(sender), replacement);
+    }
+
+    private static void replace(final Field list, final Object poller, final UnaryOperator<ArrayList<?>> replacement) {
+        try {
+            list.set(poller, replacement.apply((ArrayList<?>) list.get(poller)));
+        } catch (final IllegalAccessException refused) {
+            // The JVM does not allow writes to final fields. Aeron's own list works too, but allocates.
+        }
     }
 
     /** Moves the time of a publication's last setup message into the past. */

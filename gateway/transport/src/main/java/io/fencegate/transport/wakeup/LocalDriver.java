@@ -3,6 +3,7 @@ package io.fencegate.transport.wakeup;
 import io.fencegate.transport.driver.AgentLoan;
 import io.fencegate.transport.driver.CommandTraffic;
 import io.fencegate.transport.driver.DriverPoller;
+import io.fencegate.transport.driver.PollerLists;
 import io.fencegate.transport.driver.SharedAgent;
 import io.fencegate.transport.driver.SocketWatcher;
 import io.fencegate.transport.idle.ParkSignal;
@@ -24,6 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -94,6 +96,7 @@ public final class LocalDriver {
     /** Wraps the factory of the driver's shared thread, or of its shared network thread. */
     public ThreadFactory threadFactory(final ThreadFactory threads) {
         return agent.threadFactory(runner -> {
+            PollerLists.install(((AgentRunner) runner).agent());
             open();
             return threads.newThread(() -> {
                 try {
