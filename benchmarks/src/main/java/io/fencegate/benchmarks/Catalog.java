@@ -10,6 +10,7 @@ import io.fencegate.benchmarks.latency.SessionsBenchmark;
 import io.fencegate.benchmarks.latency.TailBenchmark;
 import io.fencegate.benchmarks.logs.CatchUpBenchmark;
 import io.fencegate.benchmarks.logs.DiskUseBenchmark;
+import io.fencegate.benchmarks.logs.FirstTakeOverBenchmark;
 import io.fencegate.benchmarks.logs.FollowBenchmark;
 import io.fencegate.benchmarks.logs.FollowedWriterBenchmark;
 import io.fencegate.benchmarks.logs.SmallReadBenchmark;
@@ -157,6 +158,10 @@ final class Catalog {
                         "logs-standby",
                         "a standby's take-over with 10 million records of history, against 10",
                         new TakeOverBenchmark()),
+                new NamedBenchmark(
+                        "logs-first",
+                        "a new standby's first take-over, against a warm one",
+                        new FirstTakeOverBenchmark()),
                 new NamedBenchmark(
                         "logs-disk",
                         "disk use under snapshots and trims, against the retention limit plus live data",
