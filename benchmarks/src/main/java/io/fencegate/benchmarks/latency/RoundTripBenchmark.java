@@ -163,8 +163,7 @@ public final class RoundTripBenchmark implements Benchmark {
         final String driver = transport == Transport.IPC
                 ? "the driver has a thread that sleeps"
                 : "the driver works in the client's thread, no third one spins";
-        return "idle=" + idling + ", threads=" + CORES_SPINNING + " (client, and line or echo) on cores="
-                + Runtime.getRuntime().availableProcessors() + "; " + driver;
+        return "idle=" + idling + ", threads=" + CORES_SPINNING + " (client, and line or echo); " + driver;
     }
 
     private int messages(final Run run) {

@@ -36,10 +36,8 @@ public final class TailBenchmark implements Benchmark {
     private static final Measure.Names NAMES = new Measure.Names("gateway", "echo");
     private static final int LENGTH = RoundTripBenchmark.MESSAGE_LENGTH;
 
-    /** The gateway's background threads need far longer than the echo to be compiled, on the client's core. */
-    private static final long GATEWAY_WARM_UP_MS = 800;
-
-    private static final long ECHO_WARM_UP_MS = 100;
+    /** Both get as long, because a JIT compiler that still runs on the client's core sets the p99 of either. */
+    private static final long WARM_UP_BLOCK_MS = 900;
 
     /** The first rate has had most of the code compiled, so a later one warms up for only this part of the time. */
     private static final int LATER_WARM_UP_PART = 4;
@@ -75,8 +73,8 @@ public final class TailBenchmark implements Benchmark {
                 run.reportProgress(rate + " writes/s");
                 final int seconds = rows.isEmpty() ? size.warmUpSeconds() : size.warmUpSeconds() / LATER_WARM_UP_PART;
                 for (int i = 0; i < seconds && !run.isStopped(); i++) {
-                    echoServer.whileSuspended(() -> block(run, gateway, rate, GATEWAY_WARM_UP_MS));
-                    server.whileSuspended(() -> block(run, echo, rate, ECHO_WARM_UP_MS));
+                    echoServer.whileSuspended(() -> block(run, gateway, rate, WARM_UP_BLOCK_MS));
+                    server.whileSuspended(() -> block(run, echo, rate, WARM_UP_BLOCK_MS));
                 }
                 final Paired<Block> pairs = run.rounds(1, size.blocks())
                         .compare(

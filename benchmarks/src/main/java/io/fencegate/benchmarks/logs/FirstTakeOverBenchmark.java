@@ -73,8 +73,7 @@ public final class FirstTakeOverBenchmark extends LogBenchmark {
     }
 
     /** Leads until the standby has queued for {@code tenureMs}, with a write every millisecond, and times the take-over. */
-    private static long handOver(
-            final FencegateClient leader, final LoadProcess standby, final int tenureMs)
+    private static long handOver(final FencegateClient leader, final LoadProcess standby, final int tenureMs)
             throws Exception {
         final Grant grant = leader.acquire(RESOURCE, TTL, TTL).grant();
         final FutureTask<String> takeOver = new FutureTask<>(() -> standby.call("campaign"));

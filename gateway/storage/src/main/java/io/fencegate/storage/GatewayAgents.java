@@ -141,12 +141,19 @@ public final class GatewayAgents implements AutoCloseable {
         final Handover handover = new Handover(AdmissionAgent.channelsMax(config.sessions()));
         final LoginContext logins = new LoginContext(config.credentials(), counters);
         admission = new AdmissionAgent(aeron, config.endpoints(), config.sessions(), handover, replays, logins, clock);
-        final IdleStrategy idle = config.threading().isWoken()
+        final IdleStrategy idle = mayAdmissionSleep()
                 ? sleepUntilCommand()
                 : config.threading().admission().get();
         admissionRunner = scheduler.run(admission, wakingDriver(idle));
         eventLoopAgent = new EventLoopAgent(
                 config.sessions(), handover, inquiry, olderRecords, counters, clock, SystemEpochClock.INSTANCE);
+    }
+
+    /** Beside a spinning event loop, a thousand polls a second would each interrupt a thread on the other cores. */
+    private boolean mayAdmissionSleep() {
+        return config.threading().isWoken()
+                || config.threading().mode() == SchedulerMode.SHARED
+                        && LocalDriver.find(config.aeronDirectory()).isPresent();
     }
 
     /** Only a media driver in this process can wake the admission agent. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +27,7 @@ public record StatusReport(Map<String, String> process, List<Map<String, String>
 
     private static final String HEADER = "fencegate-status 1";
     private static final String END = "end";
+    private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
 
     /** Copies the fields. */
     public StatusReport {
@@ -89,6 +91,6 @@ public record StatusReport(Map<String, String> process, List<Map<String, String>
     }
 
     private static String printable(final String value) {
-        return value.replaceAll("[^ -~]", "?");
+        return UNPRINTABLE.matcher(value).replaceAll("?");
     }
 }
