@@ -121,6 +121,18 @@ class Sync:
         locks.on_lost(loss_reporter(name))
         return locks.names
 
+    def nest(self, name: str, inner: str) -> None:
+        acquires: dict[str, Callable[[], object]] = {
+            "lock": lambda: self.gate.lock(f"{name}/0"),
+            "set": lambda: self.gate.lock_all([name, f"{name}/0"]),
+            "permit": self.gate.semaphore(name, 1).acquire,
+        }
+        with self.gate.semaphore(name, 1).acquire():
+            acquires[inner]()
+
+    def leases(self, name: str) -> list[str]:
+        return list(self.gate.leases(name))
+
     def write_member(self, name: str, member: str, payload: str) -> int:
         return self.sets[name][member].write(payload)
 
@@ -366,6 +378,18 @@ class Async:
         locks = self.sets[name] = await self.gate.acquire_all(names, **options)
         locks.on_lost(loss_reporter(name))
         return locks.names
+
+    async def nest(self, name: str, inner: str) -> None:
+        acquires: dict[str, Callable[[], Awaitable[object]]] = {
+            "lock": lambda: self.gate.acquire(f"{name}/0"),
+            "set": lambda: self.gate.acquire_all([name, f"{name}/0"]),
+            "permit": self.gate.semaphore(name, 1).acquire,
+        }
+        async with self.gate.semaphore(name, 1).permit():
+            await acquires[inner]()
+
+    async def leases(self, name: str) -> list[str]:
+        return list(await self.gate.leases(name))
 
     async def write_member(self, name: str, member: str, payload: str) -> int:
         return await self.sets[name][member].write(payload)

@@ -90,6 +90,63 @@ def permits_go_to_waiters_in_order(run: Run) -> None:
 
 
 @scenario
+def waiters_take_free_slots_while_the_queue_is_slow(run: Run) -> None:
+    holder, first, others, name = run.client(), run.client(), run.client(), run.name
+    equal([holder.call("permit", name, permits=4) for _ in range(4)], [0, 1, 2, 3])
+    holder.call("lock", f"{name}/queue")
+    early = first.start("permit", name, permits=4)
+    await_queued(run, name, 2)
+    until(lambda: holder.call("inspect", f"{name}/queue")[1][2] > 1)
+    late = [others.start("permit", name, permits=4) for _ in range(2)]
+    await_queued(run, name, 4)
+    for slot in (0, 1):
+        holder.call("release", f"{name}/{slot}")
+    equal(first.result(early), 1)
+    for slot in (2, 3):
+        holder.call("release", f"{name}/{slot}")
+    equal(sorted(map(others.result, late)), [2, 3])
+    await_queued(run, name, 1)
+
+
+@scenario
+def idle_semaphore_leaves_nothing(run: Run) -> None:
+    client, name = run.client(), run.name
+    for permits in (2, 3):
+        equal([client.call("permit", name, permits=permits) for _ in range(2)], [0, 1])
+        equal(client.error("permit", name, permits=1), "PermitsMismatch")
+        equal(
+            client.call("leases", f"{name}/"), [f"{name}/{each}" for each in (0, 1, f"~{permits}.0", f"~{permits}.1")]
+        )
+        for slot in (0, 1):
+            client.call("release", f"{name}/{slot}")
+        until(lambda: not client.call("leases", f"{name}/"), timeout=5)
+    equal(client.call("last", f"{name}/permits"), None)
+
+    equal([client.call("permit", name, permits=2) for _ in range(2)], [0, 1])
+    equal(client.error("change_permits", name, permits=1, timeout=0.1), "LockTaken")
+    equal(client.call("last", f"{name}/permits"), "permits=1 slots=2")
+
+
+@heavy_scenario
+def leases_of_several_pages(run: Run) -> None:
+    client, name = run.client(), "listed"
+    run.once(lambda: client.call("lock_many", name, tasks=1001))
+    names = sorted(f"{name}/{index}" for index in range(1001))
+    equal(client.call("leases", f"{name}/"), names)
+    assert set(client.call("leases", "")) >= set(names)
+    run.barrier.wait()
+
+
+@scenario
+def no_call_waits_for_its_own_caller(run: Run) -> None:
+    client = run.client(f"{run.servers.url()}&timeout=3s")
+    for call in [client.start("nest", f"{run.name}/{each}", inner=each) for each in ("lock", "set", "permit")]:
+        equal(client.failure(call), "Other")
+        assert "itself" in client.last_message or "its own" in client.last_message, client.last_message
+    until(lambda: not client.call("leases", f"{run.name}/"), timeout=5)
+
+
+@scenario
 def paused_holder_of_a_slot(run: Run) -> None:
     holder, successor, name, slot = run.client(), run.client(), run.name, f"{run.name}/1"
     successor.call("permit", name, permits=2)
@@ -120,12 +177,12 @@ def number_of_permits_changes(run: Run) -> None:
     client.call("permit", name, permits=1)
     equal(client.error("permit", name, permits=3), "PermitsMismatch")
     assert "permits=1 requested=3" in client.last_message, client.last_message
-    waits = [client.start("permit", name, permits=1) for _ in range(3)]
-    await_queued(run, name, 3)
+    waits = [client.start("permit", name, permits=1) for _ in range(2)]
+    await_queued(run, name, 2)
     client.call("change_permits", name, permits=3)
-    equal({client.failure(wait) for wait in waits}, {"PermitsMismatch"})
-    equal(client.error("permit", name, permits=1, timeout=0), "PermitsMismatch")
-    equal([client.call("permit", name, permits=3) for _ in range(2)], [1, 2])
+    equal(sorted(client.result(wait) for wait in waits), [1, 2])
+    equal(client.error("permit", name, permits=1, timeout=0), "LockTaken")
+    equal(client.error("permit", name, permits=4, timeout=0), "PermitsMismatch")
 
     wait = client.start("permit", name, permits=3)
     await_queued(run, name, 1)

@@ -5,9 +5,10 @@ import { hasVerdict, InDoubtError, LockLostError } from "./errors.js";
 import { Exchange } from "./exchange.js";
 import { type FeedOptions, type FeedPage, feedPages, type FeedReply } from "./feed.js";
 import { type HeldLock, runJob } from "./held.js";
-import { type Fields, type Holder, holderOf, type Waiter, waiterOf } from "./inspection.js";
+import { type Fields, type Holder, holderOf, leaseOf, readPages, type Waiter, waiterOf } from "./inspection.js";
 import { LockSet } from "./lock-set.js";
 import { type LockOptions, Locks } from "./locks.js";
+import { runInside } from "./nesting.js";
 import { Pool } from "./pool.js";
 import type { Words } from "./resp.js";
 import { Semaphore } from "./semaphore.js";
@@ -32,7 +33,6 @@ export interface ReadOptions {
 
 type Entry = [offset: number, token: Buffer, payload: Buffer, bookmark: Buffer, isLast: number];
 type Page = [bookmark: Buffer, nextOffset: number, entries: Entry[]];
-type WaitersPage = [cursor: Buffer | null, waiters: Fields[]];
 
 const PAGE_COUNT = 1000;
 const OVERLOAD_PAUSE_MS = 500;
@@ -85,12 +85,12 @@ export class Gate {
 
   /**
    * Returns a semaphore with 1 to 1,000 permits, which are the locks `name/0`, `name/1` and so on. The name has at most
-   * 120 bytes. The first acquire by any client stores the number of permits.
+   * 120 bytes. All callers give the same number, unless a higher one is stored.
    */
   semaphore(name: string, permits: number, options: Pick<LockOptions, "ttlMs"> = {}): Semaphore {
     checkOptions(options, "ttlMs");
     const { ttlMs = this.#locks.defaultTtlMs } = options;
-    const slots = { pool: this.#pool, locks: this.#locks, name, permits, ttlMs, isChecked: false };
+    const slots = { pool: this.#pool, locks: this.#locks, name, permits, ttlMs, current: permits, isChecked: false };
     return new Semaphore(slots, this.#closing.signal);
   }
 
@@ -103,7 +103,7 @@ export class Gate {
     for (;;) {
       const held = await this.#lockForJob(name, job, COMMON_OPTIONS, options);
       try {
-        const result = await job(held);
+        const result = await runInside([held], () => job(held));
         await held.flush();
         if (!held.loss) {
           return result;
@@ -166,18 +166,17 @@ export class Gate {
     return fields && holderOf(fields);
   }
 
+  /** Returns the holders of all locks whose names have a prefix, in the byte order of the names. */
+  async leases(prefix = ""): Promise<Map<string, Holder>> {
+    checkName(prefix);
+    const words: Words = ["FG.LEASES", ...(prefix ? [prefix] : []), "COUNT", PAGE_COUNT];
+    return new Map((await readPages(words, (next) => this.#send(next))).map(leaseOf));
+  }
+
   /** Returns who waits for a lock, first to last. A semaphore's waiters hold or await `name/queue`. */
   async waiters(name: string): Promise<Waiter[]> {
     checkName(name);
-    const waiters: Waiter[] = [];
-    for (let words: Words = ["FG.WAITERS", name]; ;) {
-      const [cursor, page]: WaitersPage = await this.#send<WaitersPage>(words);
-      waiters.push(...page.map(waiterOf));
-      if (!cursor) {
-        return waiters;
-      }
-      words = ["FG.WAITERS", name, "AFTER", cursor];
-    }
+    return (await readPages(["FG.WAITERS", name], (words) => this.#send(words))).map(waiterOf);
   }
 
   /**

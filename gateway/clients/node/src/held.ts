@@ -5,6 +5,7 @@ import { InDoubtError, LockLostError, OffsetMismatchError } from "./errors.js";
 import { Exchange } from "./exchange.js";
 import { Keeper } from "./keeper.js";
 import { renew } from "./lease.js";
+import { runInside } from "./nesting.js";
 import type { Pool } from "./pool.js";
 import type { Words } from "./resp.js";
 import { DAY_MS, now, waitAtMost, warn } from "./runtime.js";
@@ -45,6 +46,8 @@ export class HeldLock {
   /** The release of the lease, by the holder or by the closing gate. */
   #ending: Promise<LockLostError | undefined> | undefined;
   #onEnding: (() => void) | undefined;
+  /** That of a semaphore's slot, which ends with it. */
+  #claim: HeldLock | undefined;
   #isLossSeen = false;
   #hasDeleted = false;
   #mayHaveDelayedWrite = false;
@@ -103,6 +106,24 @@ export class HeldLock {
   get loss(): LockLostError | undefined {
     this.#keeper.checkExpiry();
     return this.#loss;
+  }
+
+  /**
+   * Whether only its holder's release will free it.
+   * @internal
+   */
+  get isKept(): boolean {
+    return this.#keeper.isRenewing && !this.loss && this.#release === undefined;
+  }
+
+  /** @internal */
+  get members(): HeldLock[] {
+    return [this];
+  }
+
+  /** @internal */
+  attach(claim: HeldLock): void {
+    this.#claim = claim;
   }
 
   /** @internal */
@@ -395,6 +416,9 @@ export class HeldLock {
     if (!this.#ending) {
       this.#keeper.checkExpiry();
       this.#keeper.stop();
+      if (this.#claim) {
+        void this.#claim.#end(isAwaited);
+      }
       // The proxy may not know of a deletion, and would tell the next holder that a record keeps the fence.
       const isSettled = this.#unsettledWrites === 0 && !this.#hasDeleted && !this.#loss;
       this.#ending = this.#releaseLease({ isSettled, isAwaited });
@@ -412,13 +436,13 @@ function copy(payloads: Payload | readonly Payload[]): Buffer[] {
  * Runs a job, and then releases what it has held. The job's failure comes before that of the release.
  * @internal
  */
-export async function runJob<Held extends Pick<HeldLock, "release">, T>(
+export async function runJob<Held extends Pick<HeldLock, "members" | "release">, T>(
   held: Held,
   job: (held: Held) => T | Promise<T>,
 ): Promise<T> {
   let result: T;
   try {
-    result = await job(held);
+    result = await runInside(held.members, () => job(held));
   } catch (error) {
     await held.release().catch(() => undefined);
     throw error;

@@ -1,3 +1,5 @@
+import type { Words } from "./resp.js";
+
 /** Who holds a lock. */
 export interface Holder {
   token: bigint;
@@ -20,6 +22,29 @@ export interface Waiter {
 
 /** A map in a reply: keys and values in turn. */
 export type Fields = (Buffer | number)[];
+
+export type FieldsPage = [cursor: Buffer | null, entries: Fields[]];
+
+/** Repeats a command that lists a page, until the list ends or has enough entries. */
+export async function readPages(
+  words: Words,
+  send: (words: Words) => Promise<FieldsPage>,
+  enough = Infinity,
+): Promise<Fields[]> {
+  const entries: Fields[] = [];
+  for (let next = words; ;) {
+    const [cursor, page] = await send(next);
+    entries.push(...page);
+    if (!cursor || entries.length >= enough) {
+      return entries;
+    }
+    next = [...words, "AFTER", cursor];
+  }
+}
+
+export function leaseOf(fields: Fields): [name: string, holder: Holder] {
+  return [textsOf(fields).resource ?? "", holderOf(fields)];
+}
 
 export function holderOf(fields: Fields): Holder {
   const { token = "", principal = "", label = "", ageMs } = textsOf(fields);

@@ -53,9 +53,14 @@ export class LockSet {
     return [...this.#members.keys()];
   }
 
+  /** @internal */
+  get members(): HeldLock[] {
+    return [...this.#members.values()];
+  }
+
   /** False once any of the locks is released or lost. */
   get isHeld(): boolean {
-    return [...this.#members.values()].every((held) => held.isHeld);
+    return this.members.every((held) => held.isHeld);
   }
 
   /** It aborts with a `LockLostError` if any of the locks is lost before it is released. */
@@ -104,7 +109,7 @@ export class LockSet {
 
   /** Starts the releases in reverse order. None waits for another, so an outage delays them only once. */
   async #releaseAll(): Promise<void> {
-    const members = [...this.#members.values()].reverse();
+    const members = this.members.reverse();
     const outcomes = await Promise.allSettled(members.map((held) => held.release()));
     const unsent = members.find((held) => held.sendFailure)?.sendFailure;
     if (unsent) {

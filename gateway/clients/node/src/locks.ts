@@ -1,10 +1,12 @@
 import { randomUUID } from "node:crypto";
+import { setTimeout } from "node:timers";
 import { Acquire, type Grant, type RequestId, type Terms } from "./acquire.js";
 import { checkRange, checkType } from "./arguments.js";
 import type { Cancellation } from "./cancellation.js";
 import { hasVerdict, UnreachableError } from "./errors.js";
 import { Exchange } from "./exchange.js";
 import { HeldLock } from "./held.js";
+import { enclosingLocks } from "./nesting.js";
 import type { Pool } from "./pool.js";
 import { release } from "./release.js";
 import { DAY_MS, now, waitAtMost } from "./runtime.js";
@@ -69,6 +71,8 @@ class Ids {
  * @internal
  */
 export class Locks {
+  /** When the waiting calls of each semaphore joined its queue. */
+  readonly queued = new Map<string, number[]>();
   #ids = new Ids();
   readonly #held = new Set<HeldLock>();
   readonly #unfinished = new Set<Promise<unknown>>();
@@ -86,8 +90,30 @@ export class Locks {
 
   /** It must be cancelled before {@link close}. A job's lease outlasts the gate, until the job has returned. */
   acquire(name: string, options: AcquireOptions, cancellation: Cancellation, isForJob: boolean): Promise<HeldLock> {
-    const acquire = new Acquire(this.pool, name, this.#termsOf(options), cancellation);
-    return this.#track(this.#acquireInTurn(acquire, isForJob));
+    const terms = this.#termsOf(options);
+    const limited = terms.timeoutMs === Infinity ? this.limitIfOwn([name], cancellation) : cancellation;
+    return this.#track(this.#acquireInTurn(new Acquire(this.pool, name, terms, limited), isForJob));
+  }
+
+  /**
+   * Limits a wait for any of these locks if the caller's own jobs hold them all. It does not fail at once, because a
+   * job may start an acquire without awaiting it.
+   */
+  limitIfOwn(names: string[], cancellation: Cancellation): Cancellation {
+    const own = enclosingLocks().filter((held) => this.#held.has(held) && names.includes(held.name));
+    if (own.length < names.length) {
+      return cancellation;
+    }
+    const aborter = new AbortController();
+    const abortIfKept = (): void => {
+      if (own.every((held) => held.isKept)) {
+        const advice =
+          "Locks are not reentrant; pass on the HeldLock, or set timeoutMs if the job does not await this.";
+        aborter.abort(new Error(`The call is waiting for its own job's lock: resource=${names.join()}. ${advice}`));
+      }
+    };
+    setTimeout(abortIfKept, this.pool.timeoutMs).unref();
+    return cancellation.or(aborter.signal);
   }
 
   /** Ends the locks, and then closes the pool. What takes too long continues in the background. */

@@ -40,29 +40,38 @@ export class Semaphore {
 
   /**
    * Waits behind earlier callers for whichever slot is free first, and fences its earlier holders. It fails with
-   * `LockTakenError` in time, and with `PermitsMismatchError` if the semaphore has another number of permits.
+   * `LockTakenError` in time, and with `PermitsMismatchError` if its holders gave another number of permits, or a
+   * lower one is stored.
    */
   async acquire(options?: WaitOptions): Promise<Permit> {
-    return this.#call(options).acquire();
+    return this.#acquire(options, false);
   }
 
   /** Runs a job with a permit, and releases it. The job's failure comes before that of the release. */
   async withPermit<T>(job: (permit: Permit) => T | Promise<T>, options?: WaitOptions): Promise<T> {
     checkType("The job", job, "function");
-    return runJob(await this.#call(options, true).acquire(), job);
+    return runJob(await this.#acquire(options, true), job);
   }
 
   /**
-   * Makes this object's number of permits the semaphore's. Callers with another then get `PermitsMismatchError`.
+   * Stores this object's number of permits as the semaphore's. Callers with a lower number then use it, and those with
+   * a higher one get `PermitsMismatchError`.
    * A reduction waits for the holders of the removed slots. If that ends with `LockTakenError`, call it again.
    */
   async changePermits(options?: WaitOptions): Promise<void> {
-    await this.#call(options).changePermits();
+    await new SlotsCall(this.#slots, ...this.#limitsOf(options)).changePermits();
   }
 
-  #call(options: WaitOptions = {}, isForJob = false): SlotsCall {
+  #acquire(options: WaitOptions | undefined, isForJob: boolean): Promise<Permit> {
+    const [wait, cancellation] = this.#limitsOf(options);
+    const { locks, name, current } = this.#slots;
+    const names = Array.from({ length: current }, (_, slot) => `${name}/${slot}`);
+    const limited = wait.end === Infinity ? locks.limitIfOwn(names, cancellation) : cancellation;
+    return new SlotsCall(this.#slots, wait, limited, isForJob).acquire();
+  }
+
+  #limitsOf(options: WaitOptions = {}): [Wait, Cancellation] {
     checkOptions(options, "timeoutMs", "signal");
-    const cancellation = new Cancellation(options.signal, this.#closing);
-    return new SlotsCall(this.#slots, new Wait(options.timeoutMs), cancellation, isForJob);
+    return [new Wait(options.timeoutMs), new Cancellation(options.signal, this.#closing)];
   }
 }

@@ -1,24 +1,18 @@
 // A semaphore on ordinary locks. Java and Python follow the same steps, so all three exclude each other.
 // A permit is the lock NAME/<slot>. The holder of NAME/queue is the first waiter, and alone watches the slots.
-// The last record of NAME/permits has the number of permits, and of the slots that may still be held.
+// After a change, the last record of NAME/permits has the number of permits, and of the slots that may still be held.
+// Until then each holder claims its number with the lock NAME/~<number>.<index>.
 import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Cancellation } from "./cancellation.js";
-import {
-  hasVerdict,
-  InDoubtError,
-  InvalidRequestError,
-  LockLostError,
-  LockTakenError,
-  PermitsMismatchError,
-  UnreachableError,
-} from "./errors.js";
+import { InvalidRequestError, LockTakenError, PermitsMismatchError, UnreachableError } from "./errors.js";
 import { Exchange } from "./exchange.js";
 import type { HeldLock, Permit } from "./held.js";
+import { readPages, waiterOf } from "./inspection.js";
 import type { AcquireOptions, Locks } from "./locks.js";
 import type { Pool } from "./pool.js";
 import type { Words } from "./resp.js";
-import { now } from "./runtime.js";
+import { now, waitAtMost } from "./runtime.js";
 import type { Wait } from "./wait.js";
 
 export const PERMITS_MAX = 1000;
@@ -26,10 +20,16 @@ export const PERMITS_MAX = 1000;
 const BRIEF_TTL_MAX_MS = 10_000;
 const SHORT_WAIT_MS = 100;
 const FIRST_TRIES = 4;
+const LOOK_MAX_MS = 10_000;
+const LOOK_MS_PER_WAITER = 2;
 const RECORD = /^permits=([1-9]\d{0,3}) slots=([1-9]\d{0,3})$/;
-const CREATES_AGAIN = [LockTakenError, LockLostError, InDoubtError, UnreachableError];
 
 type Listed = [queued: number, free: number[]];
+
+interface Counts {
+  permits: number;
+  slots: number;
+}
 
 /** What the calls of one semaphore share. */
 export interface Slots {
@@ -38,6 +38,8 @@ export interface Slots {
   readonly name: string;
   readonly permits: number;
   readonly ttlMs: number;
+  /** The number that the last check has found, which is higher than `permits` after an increase. */
+  current: number;
   isChecked: boolean;
 }
 
@@ -57,10 +59,48 @@ export class SlotsCall {
   }
 
   async acquire(): Promise<Permit> {
-    const { name, permits, isChecked } = this.slots;
-    if (!isChecked) {
+    if (!this.slots.isChecked) {
       await this.#check();
     }
+    for (;;) {
+      const permit = await this.#takeAny();
+      let isAdmitted = false;
+      try {
+        if ((isAdmitted = await this.#admit(permit))) {
+          return permit;
+        }
+      } finally {
+        if (!isAdmitted) {
+          void discard(permit);
+        }
+      }
+    }
+  }
+
+  async changePermits(): Promise<void> {
+    const { permits, ttlMs } = this.slots;
+    const held = await this.#lock("permits", { ttlMs });
+    try {
+      const before = Math.max(permits, (await this.#readCounts())?.slots ?? 0, await this.#slotsInUse());
+      await this.#writeCounts(held, before);
+      // A caller that found no record may have taken a higher slot since.
+      const slots = Math.max(before, await this.#slotsInUse());
+      for (let slot = permits; slot < slots; slot++) {
+        // This waits for the holder of a removed slot, or fences one that has lost it.
+        await this.cancellation.race(discard(await this.#lock(slot)));
+      }
+      if (before > permits) {
+        await this.#writeCounts(held, permits);
+      }
+      await this.cancellation.race(discard(held));
+    } finally {
+      void discard(held);
+    }
+  }
+
+  /** Returns a slot for which the number of permits has yet to be checked. */
+  async #takeAny(): Promise<Permit> {
+    const { name, current } = this.slots;
     const [queued, free] = await this.#listFree();
     let permit = free.length > queued ? await this.#take(free, false) : undefined;
     if (!permit && !this.wait.isOver()) {
@@ -74,54 +114,95 @@ export class SlotsCall {
     }
     if (this.wait.isTry) {
       await this.#check(); // The slots may only seem taken, because this caller's number is outdated.
+      if (this.slots.current !== current) {
+        return this.#takeAny();
+      }
     }
     const verdict = this.wait.isTry ? "DENIED" : "WAIT_TIMED_OUT";
-    throw new LockTakenError(verdict, `All permits are taken or awaited: semaphore=${name} permits=${permits}`);
-  }
-
-  async changePermits(): Promise<void> {
-    const { permits, ttlMs } = this.slots;
-    const held = await this.#lock("permits", { ttlMs });
-    try {
-      const slots = Math.max(permits, (await this.#readCounts())?.slots ?? 0);
-      await this.#writeCounts(held, slots);
-      for (let slot = permits; slot < slots; slot++) {
-        // This waits for the holder of a removed slot, or fences one that has lost it.
-        await this.cancellation.race(discard(await this.#lock(slot)));
-      }
-      if (slots > permits) {
-        await this.#writeCounts(held, permits);
-      }
-      await this.cancellation.race(discard(held));
-    } finally {
-      void discard(held);
-    }
+    throw new LockTakenError(verdict, `All permits are taken or awaited: semaphore=${name} permits=${current}`);
   }
 
   async #takeInTurn(): Promise<Permit | undefined> {
-    const queue = await this.#lock("queue").catch(ignoreTaken);
-    if (!queue) {
-      return undefined;
-    }
+    const { name, locks } = this.slots;
+    const leaving = new AbortController();
+    const turn = this.#lock("queue", {}, false, this.cancellation.or(leaving.signal)).catch(ignoreTaken);
+    const queuedAt = now();
+    const ownWaiters = locks.queued.get(name) ?? [];
+    ownWaiters.push(queuedAt);
+    locks.queued.set(name, ownWaiters);
     try {
-      // The first list does not block: if the number has changed, each waiter in turn learns that without a wait.
-      for (let blockMs = 0; ;) {
-        const [, free] = await this.#listFree(blockMs);
-        const permit = free.length > 0 ? await this.#take(free, true) : undefined;
-        if (permit || this.wait.isOver()) {
-          return permit;
-        }
-        if (free.length > 0) {
-          // A slot without a lease can be unavailable, as during a grant delay.
-          await this.cancellation.race(sleep(Math.min(SHORT_WAIT_MS, this.wait.restMs), undefined, { ref: false }));
-        } else {
-          await this.#check();
-        }
-        blockMs = Math.ceil(Math.min(this.slots.pool.nextBlockMs("FG.FREE"), this.wait.restMs));
-      }
+      const permit = await this.#lookUntil(turn, ownWaiters, queuedAt);
+      return permit ?? ((await turn) && (await this.#awaitFirstFree()));
     } finally {
-      void discard(queue);
+      leaving.abort();
+      turn.then((queue) => queue && discard(queue)).catch(() => undefined);
+      ownWaiters.splice(ownWaiters.indexOf(queuedAt), 1);
+      if (ownWaiters.length === 0) {
+        locks.queued.delete(name);
+      }
     }
+  }
+
+  /** Passing the queue on takes several round trips, so a waiter takes a slot if those ahead can have one too. */
+  async #lookUntil(turn: Promise<unknown>, ownWaiters: number[], queuedAt: number): Promise<Permit | undefined> {
+    const state = { hasEnded: false };
+    const ended = Promise.allSettled([turn]).then(() => (state.hasEnded = true));
+    for (let pauseMs = SHORT_WAIT_MS; ;) {
+      await waitAtMost(ended, pauseMs);
+      if (state.hasEnded) {
+        return undefined;
+      }
+      let ahead = ownWaiters.indexOf(queuedAt);
+      pauseMs = Math.min(2 * pauseMs, LOOK_MAX_MS);
+      try {
+        if (ahead < this.slots.current && !this.wait.isOver()) {
+          const [queued, free] = await this.#listFree();
+          if (free.length <= 1) {
+            await this.#check(); // The first waiter keeps up, unless this caller's number is outdated.
+            continue;
+          }
+          if (ahead < free.length) {
+            ahead = Math.max(ahead, await this.#clientsAhead(queued, free.length, queuedAt));
+          }
+          const permit = ahead < free.length && (await this.#tryEach(free.slice(randomInt(ahead, free.length)), 1));
+          if (permit) {
+            return permit;
+          }
+        }
+        pauseMs = Math.min(Math.max(ahead * LOOK_MS_PER_WAITER, SHORT_WAIT_MS), LOOK_MAX_MS);
+      } catch (error) {
+        // The wait for the queue reports an outage that lasts.
+        if (!(error instanceof UnreachableError)) {
+          throw error;
+        }
+      }
+    }
+  }
+
+  /** Counts the queue's holder and the clients that have waited longer, or all if those outnumber the free slots. */
+  async #clientsAhead(queued: number, free: number, queuedAt: number): Promise<number> {
+    const waiters = await readPages(["FG.WAITERS", `${this.slots.name}/queue`], (words) => this.#send(words), free);
+    const waitedMs = now() - queuedAt;
+    const older = waiters.filter((fields) => waiterOf(fields).waitedMs > waitedMs).length;
+    return older < waiters.length ? 1 + older : queued;
+  }
+
+  async #awaitFirstFree(): Promise<Permit | undefined> {
+    // The first list does not block: if the number has changed, each waiter in turn learns that without a wait.
+    for (let blockMs = 0; ;) {
+      const [, free] = await this.#listFree(blockMs);
+      const permit = free.length > 0 ? await this.#take(free, true) : undefined;
+      if (permit || this.wait.isOver()) {
+        return permit;
+      }
+      // A slot without a lease can be unavailable, as during a grant delay.
+      await (free.length > 0 ? this.#pause() : this.#check());
+      blockMs = Math.ceil(Math.min(this.slots.pool.nextBlockMs("FG.FREE"), this.wait.restMs));
+    }
+  }
+
+  #pause(): Promise<void> {
+    return this.cancellation.race(sleep(Math.min(SHORT_WAIT_MS, this.wait.restMs), undefined, { ref: false }));
   }
 
   /** Tries the lowest slot, and then the others in random order, so that concurrent callers spread out. */
@@ -144,11 +225,8 @@ export class SlotsCall {
     const untried = [...free];
     for (let count = 0, outages = 0; count < Math.min(tries, free.length); count++) {
       const [slot] = untried.splice(count === 0 ? 0 : randomInt(untried.length), 1) as [number];
-      const { deadline } = this.wait;
-      const tryDeadline = deadline && Math.min(deadline, now() + this.slots.pool.timeoutMs);
-      let held;
       try {
-        held = await this.#lock(slot, { ttlMs: this.slots.ttlMs, timeoutMs: 0, tryDeadline }, this.isForJob);
+        return Object.assign(await this.#try(slot, this.isForJob), { slot });
       } catch (error) {
         if (error instanceof UnreachableError) {
           this.#outage = error;
@@ -158,64 +236,98 @@ export class SlotsCall {
         } else if (!(error instanceof LockTakenError)) {
           throw error;
         }
-        continue;
       }
-      return this.#checked(held, slot);
     }
     return undefined;
   }
 
-  async #checked(held: HeldLock, slot: number): Promise<Permit> {
-    try {
-      await this.#check(); // A reduction may have removed this slot since the last check.
-    } catch (error) {
-      void discard(held);
-      throw error;
-    }
-    return Object.assign(held, { slot });
+  #try(suffix: string | number, isForJob: boolean): Promise<HeldLock> {
+    const { deadline } = this.wait;
+    const tryDeadline = deadline && Math.min(deadline, now() + this.slots.pool.timeoutMs);
+    return this.#lock(suffix, { ttlMs: this.slots.ttlMs, timeoutMs: 0, tryDeadline }, isForJob);
   }
 
   async #listFree(blockMs = 0): Promise<Listed> {
-    const listed = await this.#send<Listed>(["FG.FREE", this.slots.name, this.slots.permits], blockMs);
+    const listed = await this.#send<Listed>(["FG.FREE", this.slots.name, this.slots.current], blockMs);
     this.#outage = undefined;
     return listed;
   }
 
+  /** Returns the number after that of the highest slot that is held. */
+  async #slotsInUse(): Promise<number> {
+    const [, free] = await this.#send<Listed>(["FG.FREE", this.slots.name, PERMITS_MAX]);
+    let slots = PERMITS_MAX;
+    while (free.pop() === slots - 1) {
+      slots--;
+    }
+    return slots;
+  }
+
   async #check(): Promise<void> {
-    const { name, permits, pool } = this.slots;
-    const end = Math.max(this.wait.end, now() + pool.timeoutMs);
-    let counts;
-    while (!(counts = await this.#readCounts())) {
-      await this.#create().catch((error: unknown) => {
-        const isOver = hasVerdict(error, "GRANTS_WITHHELD") ? this.wait.isOver() : now() >= end;
-        if (isOver || !CREATES_AGAIN.some((kind) => error instanceof kind)) {
+    if (!(await this.#follow())) {
+      await this.#checkClaims();
+    }
+    this.slots.isChecked = true;
+  }
+
+  /** Returns false if a reduction has removed the slot. */
+  async #admit(permit: Permit): Promise<boolean> {
+    const counts = await this.#follow();
+    if (permit.slot >= (counts ?? this.slots).permits) {
+      return false;
+    }
+    if (!counts) {
+      permit.attach(await this.#claim(permit.slot));
+      await this.#checkClaims(); // Of two callers that disagree, at least one sees the other's claim.
+    }
+    return true;
+  }
+
+  async #claim(slot: number): Promise<HeldLock> {
+    const { permits } = this.slots;
+    for (let index = slot; ;) {
+      try {
+        return await this.#try(`~${permits}.${index}`, this.isForJob);
+      } catch (error) {
+        if (error instanceof LockTakenError) {
+          index += permits; // The slot's previous holder still has its claim.
+        } else if (error instanceof UnreachableError && !this.wait.isOver()) {
+          await this.#pause();
+        } else {
           throw error;
         }
-      });
-    }
-    this.slots.isChecked = counts.permits === permits;
-    if (counts.permits !== permits) {
-      throw new PermitsMismatchError(
-        "PERMITS_MISMATCH",
-        `The semaphore has another number of permits: semaphore=${name} permits=${counts.permits} ` +
-          `requested=${permits}. Use that number, or change it with changePermits().`,
-      );
-    }
-  }
-
-  /** The wait is short, so that the first callers read the record of one of them, and do not take turns. */
-  async #create(): Promise<void> {
-    const held = await this.#lock("permits", { timeoutMs: SHORT_WAIT_MS });
-    try {
-      if (!(await this.#readCounts())) {
-        await this.#writeCounts(held, this.slots.permits);
       }
-    } finally {
-      void discard(held);
     }
   }
 
-  async #readCounts(): Promise<{ permits: number; slots: number } | undefined> {
+  async #follow(): Promise<Counts | undefined> {
+    const counts = await this.#readCounts();
+    const { permits } = counts ?? this.slots;
+    if (permits < this.slots.permits) {
+      throw this.#mismatch(permits);
+    }
+    this.slots.current = permits;
+    return counts;
+  }
+
+  async #checkClaims(): Promise<void> {
+    const claimed = await this.#send<number[]>(["FG.CLAIMS", this.slots.name]);
+    const other = claimed.find((permits) => permits !== this.slots.permits);
+    if (other) {
+      throw this.#mismatch(other);
+    }
+  }
+
+  #mismatch(permits: number): PermitsMismatchError {
+    this.slots.isChecked = false;
+    return new PermitsMismatchError(
+      "PERMITS_MISMATCH",
+      `The semaphore has another number of permits: semaphore=${this.slots.name} permits=${permits} ` +
+        `requested=${this.slots.permits}. Use that number, or change it with changePermits().`,
+    );
+  }
+
+  async #readCounts(): Promise<Counts | undefined> {
     const name = `${this.slots.name}/permits`;
     const record = await this.#send<[offset: number, token: Buffer, payload: Buffer] | null>(["FG.GET", name]);
     if (!record) {
@@ -235,9 +347,14 @@ export class SlotsCall {
     await this.cancellation.race(held.write(`permits=${this.slots.permits} slots=${slots}`));
   }
 
-  #lock(suffix: string | number, options: AcquireOptions = {}, isForJob = false): Promise<HeldLock> {
+  #lock(
+    suffix: string | number,
+    options: AcquireOptions = {},
+    isForJob = false,
+    cancellation = this.cancellation,
+  ): Promise<HeldLock> {
     const terms = { ttlMs: this.#briefTtlMs, timeoutMs: this.wait.timeoutMs, ...options };
-    return this.slots.locks.acquire(`${this.slots.name}/${suffix}`, terms, this.cancellation, isForJob);
+    return this.slots.locks.acquire(`${this.slots.name}/${suffix}`, terms, cancellation, isForJob);
   }
 
   #send<Reply>(words: Words, blockMs = 0): Promise<Reply> {

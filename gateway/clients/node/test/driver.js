@@ -70,6 +70,15 @@ const operations = {
     sets.set(name, set);
     return set.names;
   },
+  nest({ name, inner }) {
+    const acquires = {
+      lock: () => gate.lock(`${name}/0`),
+      set: () => gate.lockAll([name, `${name}/0`]),
+      permit: () => gate.semaphore(name, 1).acquire(),
+    };
+    return gate.semaphore(name, 1).withPermit(acquires[inner]);
+  },
+  leases: async ({ name }) => [...(await gate.leases(name)).keys()],
   write_member: ({ name, member, payload }) => sets.get(name).get(member).write(payload),
   holds_all: ({ name }) => sets.get(name).isHeld,
   release_all: ({ name }) => sets.get(name).release(),

@@ -93,6 +93,7 @@ class Client:
         self.reactor = Reactor()
         self.pool = Pool(self.reactor, settings)
         self.locks = Locks(self.reactor, self.pool)
+        self.queued: dict[str, list[float]] = {}  # When the waiting calls of each semaphore joined its queue.
         self._notifier = Notifier(self.reactor)
         self.replacing = new_reentrant_lock()
         weakref.finalize(self, self.reactor.post, self.reactor.close).atexit = False  # type: ignore[misc]

@@ -11,6 +11,7 @@ from ._batches import Batch
 from ._client import Call, Client
 from ._errors import LockLost
 from ._lease import Lease
+from ._nesting import Blocks, own_blocks
 from ._request import TTL_MIN, check_seconds
 from ._tasks import Operation, T
 
@@ -44,6 +45,7 @@ class BaseHeldLock:
         self._lease = lease
         self._client = client
         self._is_released = False
+        self._blocks: Blocks | None = None  # Those of the caller that has entered it.
         lease.is_owned = weakref.ref(self)
 
     @property
@@ -152,9 +154,21 @@ class BaseHeldLock:
         self._lease.has_job = True
         if self._lease.closed.is_set:  # The gate has closed since the grant, so another holder may be working.
             self._lease.check_held()
+        try:
+            self._blocks = own_blocks()
+            self._blocks[self._client.pool, self.name] = self._lease
+        except MemoryError:
+            self._client.reactor.on_out_of_memory()
+            raise
+
+    def _leave(self) -> None:
+        self._is_released = True
+        key = (self._client.pool, self.name)
+        if self._blocks and self._blocks.get(key) is self._lease:
+            self._blocks.pop(key, None)
 
     def _release(self) -> Call[None]:
-        self._is_released = True
+        self._leave()
         return Call(self._client.locks.release(self._lease), is_shielded=True)
 
     def _raise_unflushed(self, is_failing: bool) -> None:

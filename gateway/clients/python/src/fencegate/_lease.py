@@ -43,6 +43,7 @@ class Lease:
         self.has_job = request.is_leader  # A job or a `with` block is running, and will release it.
         self.is_owned: Callable[[], object] = lambda: True
         self.ends_with_owner = False
+        self.claim: Lease | None = None  # That of a semaphore's slot, which ends with it.
         self._pid = os.getpid()
         self._loss: tuple[str, str] | None = None
         self._listeners: list[Callable[[LockLost], object]] = [_log_loss]

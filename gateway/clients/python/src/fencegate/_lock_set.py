@@ -9,6 +9,7 @@ from ._client import Call, Client
 from ._errors import LockLost, LockTaken
 from ._held import BaseHeldLock
 from ._lease import Lease
+from ._nesting import refuse_own
 from ._request import TTL_MIN, Wait, check_seconds
 from ._tasks import Operation
 
@@ -29,6 +30,7 @@ def acquire_all(client: Client, names: Iterable[str], ttl: float, timeout: float
     if not 1 <= len(distinct) <= _NAMES_MAX:
         raise ValueError(f"There must be 1 to {_NAMES_MAX} names: count={len(distinct)}")
     check_seconds("ttl", ttl, TTL_MIN)
+    refuse_own(client.pool, distinct, timeout)
     acquire = _acquire(client, sorted(distinct, key=str.encode), ttl, Wait(timeout))
     return Call(acquire, undo=partial(_discard, client))
 
@@ -120,7 +122,7 @@ class BaseLockSet(Generic[Held]):
 
     def _release(self) -> Call[None]:
         for held in self._members.values():
-            held._is_released = True
+            held._leave()
         return Call(self._client.locks.release_all(self._leases), is_shielded=True)
 
     def _raise_unflushed(self, is_failing: bool) -> None:

@@ -132,6 +132,8 @@ class Locks:
             return None
         lease.report_loss()
         lease.closed.set()
+        if lease.claim:
+            self._end(lease.claim)
         return self._clean_up(self._send_release(lease, self._leases.pop(lease)))
 
     def _send_release(self, lease: Lease, on_ended: Job) -> Operation[None]:

@@ -72,7 +72,10 @@ class Pool:
         self.lanes = {
             "FG.RENEW": Lane("leases", 128),
             **dict.fromkeys(("FG.RELEASE", "FG.CANCEL", "FG.LASTEND"), Lane("leases", 128)),
-            **dict.fromkeys(("FG.ACQUIRE", "FG.HOLDER", "FG.WAITERS", "FG.FREE", "PING"), Lane("leases", 128)),
+            **dict.fromkeys(
+                ("FG.ACQUIRE", "FG.HOLDER", "FG.LEASES", "FG.WAITERS", "FG.FREE", "FG.CLAIMS", "PING"),
+                Lane("leases", 128),
+            ),
             **dict.fromkeys(("FG.APPEND", "FG.TRIM", "FG.DELETE"), Lane("records", 128)),
             **dict.fromkeys(("FG.READ", "FG.FEED", "FG.GET"), Lane("records", 32)),
         }

@@ -1,7 +1,9 @@
 """The operations that need no lock."""
 
 import math
+from collections.abc import Callable
 from dataclasses import dataclass, field
+from functools import partial
 from time import monotonic
 from typing import Any
 
@@ -111,22 +113,36 @@ def last(pool: Pool, name: str) -> Operation[bytes | None]:
 
 def holder(pool: Pool, name: str) -> Operation[Holder | None]:
     reply = yield from Exchange(pool).send("FG.HOLDER", name)
-    if reply is None:
-        return None
-    fields = _fields(reply)
-    age = fields["ageMs"] / 1000 if "ageMs" in fields else None
-    return Holder(int(fields["token"]), fields["principal"], fields["label"], age)
+    return None if reply is None else _holder(_fields(reply))
 
 
-def waiters(pool: Pool, name: str) -> Operation[list[Waiter]]:
-    cursor, entries = yield from Exchange(pool).send("FG.WAITERS", name)
-    while cursor is not None:
-        cursor, page = yield from Exchange(pool).send("FG.WAITERS", name, "AFTER", cursor)
-        entries += page
+def leases(pool: Pool, prefix: str) -> Operation[dict[str, Holder]]:
+    words = ("COUNT", PAGE_COUNT) if prefix == "" else (prefix, "COUNT", PAGE_COUNT)
+    entries = yield from _pages(partial(Exchange, pool), "FG.LEASES", words, math.inf)
+    return {fields["resource"]: _holder(fields) for fields in entries}
+
+
+def waiters(pool: Pool, name: str, enough: float = math.inf, deadline: float | None = None) -> Operation[list[Waiter]]:
+    entries = yield from _pages(partial(Exchange, pool, deadline), "FG.WAITERS", (name,), enough)
     return [
         Waiter(fields["principal"], fields["label"], fields["waitedMs"] / 1000, bool(fields["connected"]))
-        for fields in map(_fields, entries)
+        for fields in entries
     ]
+
+
+def _pages(
+    exchange: Callable[[], Exchange], command: str, words: tuple[str | int, ...], enough: float
+) -> Operation[list[dict[str, Any]]]:
+    cursor, entries = yield from exchange().send(command, *words)
+    while cursor is not None and len(entries) < enough:
+        cursor, page = yield from exchange().send(command, *words, "AFTER", cursor)
+        entries += page
+    return list(map(_fields, entries))
+
+
+def _holder(fields: dict[str, Any]) -> Holder:
+    age = fields["ageMs"] / 1000 if "ageMs" in fields else None
+    return Holder(int(fields["token"]), fields["principal"], fields["label"], age)
 
 
 def _fields(reply: list[Any]) -> dict[str, Any]:

@@ -1,19 +1,23 @@
 """A semaphore on ordinary locks. Java and Node follow the same steps, so all three exclude each other.
 
 A permit is the lock `NAME/<slot>`. The holder of `NAME/queue` is the first waiter, and alone watches the slots.
-The last record of `NAME/permits` has the number of permits, and of the slots that may still be held.
+After a change, the last record of `NAME/permits` has the number of permits, and of the slots that may still be held.
+Until then each holder claims its number with the lock `NAME/~<number>.<index>`.
 """
 
 import math
 import re
+from bisect import bisect_left
+from contextlib import suppress
 from time import monotonic
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
-from . import _writes
+from . import _reads, _writes
 from ._client import Call, Client, Clients
-from ._errors import InDoubt, InvalidRequest, LockLost, LockTaken, PermitsMismatch, Unreachable
+from ._errors import InvalidRequest, LockTaken, PermitsMismatch, Unreachable
 from ._exchange import Exchange
 from ._lease import Lease
+from ._nesting import is_own
 from ._pool import jitter
 from ._request import TTL_MIN, LockRequest, Wait, check_seconds
 from ._tasks import Event, Operation
@@ -23,6 +27,8 @@ _NAME_LENGTH_MAX = 120
 _BRIEF_TTL_MAX = 10  # For the locks that delay all other callers if their holder dies.
 _SHORT_WAIT = 0.1
 _FIRST_TRIES = 4
+_LOOK_MAX = 10
+_LOOK_PER_WAITER = 0.002
 _RECORD = re.compile(rb"permits=([1-9]\d{0,3}) slots=([1-9]\d{0,3})")
 
 
@@ -50,6 +56,7 @@ class BaseSemaphore:
         self._name = name
         self._permits = permits
         self._ttl = clients.settings.ttl_or_default(ttl)
+        self._current = permits  # The number that the last check has found, which is higher after an increase.
         self._is_checked = False
         check_seconds("ttl", self._ttl, TTL_MIN)
 
@@ -65,6 +72,8 @@ class BaseSemaphore:
         return f"Semaphore(name={self.name!r}, permits={self.permits})"
 
     def _acquire(self, client: Client, timeout: float | None) -> Call[Grant]:
+        if timeout is None and all(is_own(client.pool, f"{self.name}/{slot}") for slot in range(self._current)):
+            raise RuntimeError(f"The caller holds every permit, so it would wait for itself: semaphore={self.name}")
         acquire = _Steps(self, client, Wait(timeout)).acquire()
         return Call(client.locks.until_closed(acquire), undo=lambda grant: client.locks.discard(grant.lease))
 
@@ -82,6 +91,8 @@ class _Steps:
         self._ttl = semaphore._ttl
         self._brief_ttl = min(self._ttl, _BRIEF_TTL_MAX)
         self._counts_name = f"{semaphore.name}/permits"
+        self._queue_name = f"{semaphore.name}/queue"
+        self._client = client
         self._pool = client.pool
         self._locks = client.locks
         self._wait = wait
@@ -90,6 +101,36 @@ class _Steps:
     def acquire(self) -> Operation[Grant]:
         if not self._semaphore._is_checked:
             yield from self._check()
+        while True:
+            grant = yield from self._take_any()
+            try:
+                if (yield from self._admit(grant)):
+                    return grant
+            except Exception:
+                self._locks.discard(grant.lease)
+                raise
+            self._locks.discard(grant.lease)
+
+    def change_permits(self) -> Operation[None]:
+        lease = yield from self._locks.acquire(self._wait.request(self._counts_name, self._ttl))
+        try:
+            counts = yield from self._read_counts()
+            before = max(self._permits, counts.slots if counts else 0, (yield from self._slots_in_use()))
+            yield from self._write_counts(lease, before)
+            # A caller that found no record may have taken a higher slot since.
+            for slot in range(self._permits, max(before, (yield from self._slots_in_use()))):
+                # This waits for the holder of a removed slot, or fences one that has lost it.
+                request = self._wait.request(f"{self._name}/{slot}", self._brief_ttl)
+                yield from self._locks.release((yield from self._locks.acquire(request)))
+            if before > self._permits:
+                yield from self._write_counts(lease, self._permits)
+            yield from self._locks.release(lease)
+        finally:
+            self._locks.discard(lease)
+
+    def _take_any(self) -> Operation[Grant]:
+        """Returns a slot for which the number of permits has yet to be checked."""
+        listed = self._semaphore._current
         queued, free = yield from self._list_free()
         if len(free) > queued and (grant := (yield from self._take(free, is_first_waiter=False))):
             return grant
@@ -99,45 +140,73 @@ class _Steps:
             raise self._outage
         if self._wait.is_try:
             yield from self._check()  # The slots may only seem taken, because this caller's number is outdated.
+            if self._semaphore._current != listed:
+                return (yield from self._take_any())
         verdict = "DENIED" if self._wait.is_try else "WAIT_TIMED_OUT"
-        raise LockTaken(verdict, f"All permits are taken or awaited: semaphore={self._name} permits={self._permits}")
-
-    def change_permits(self) -> Operation[None]:
-        lease = yield from self._locks.acquire(self._wait.request(self._counts_name, self._ttl))
-        try:
-            counts = yield from self._read_counts()
-            slots = max(self._permits, counts.slots if counts else 0)
-            yield from self._write_counts(lease, slots)
-            for slot in range(self._permits, slots):
-                # This waits for the holder of a removed slot, or fences one that has lost it.
-                request = self._wait.request(f"{self._name}/{slot}", self._brief_ttl)
-                yield from self._locks.release((yield from self._locks.acquire(request)))
-            if slots > self._permits:
-                yield from self._write_counts(lease, self._permits)
-            yield from self._locks.release(lease)
-        finally:
-            self._locks.discard(lease)
+        raise LockTaken(verdict, f"All permits are taken or awaited: semaphore={self._name} permits={listed}")
 
     def _take_in_turn(self) -> Operation[Grant | None]:
+        turn = Call(
+            self._locks.acquire(self._wait.request(self._queue_name, self._brief_ttl)), undo=self._locks.discard
+        )
+        ended, queued_at = Event(), monotonic()
+        own_waiters = self._client.queued.setdefault(self._name, [])
+        own_waiters.append(queued_at)
         try:
-            queue = yield from self._locks.acquire(self._wait.request(f"{self._name}/queue", self._brief_ttl))
+            turn.start(self._client.reactor, ended.set)
+            if grant := (yield from self._look_until(ended, own_waiters, queued_at)):
+                return grant
+            turn.result(self._client.reactor)
+            return (yield from self._await_first_free())
         except LockTaken:
             return None
-        try:
-            block_ms = 0  # If the number has changed, each waiter in turn learns that without a wait.
-            while True:
-                _, free = yield from self._list_free(block_ms)
-                if free and (grant := (yield from self._take(free, is_first_waiter=True))):
-                    return grant
-                if self._wait.is_over:
-                    return None
-                if free:  # A slot without a lease can be unavailable, as during a grant delay.
-                    yield Event(), monotonic() + min(_SHORT_WAIT, self._wait.rest)
-                else:
-                    yield from self._check()
-                block_ms = math.ceil(min(self._pool.next_block_ms("FG.FREE"), self._wait.rest * 1000))
         finally:
-            self._locks.discard(queue)
+            turn.abandon()
+            del own_waiters[bisect_left(own_waiters, queued_at)]
+            if not own_waiters:
+                del self._client.queued[self._name]
+
+    def _look_until(self, ended: Event, own_waiters: list[float], queued_at: float) -> Operation[Grant | None]:
+        """Passing the queue on takes several round trips, so a waiter takes a slot if those ahead can have one too."""
+        pause = _SHORT_WAIT
+        while True:
+            yield ended, monotonic() + pause
+            if ended.is_set:
+                return None
+            ahead = bisect_left(own_waiters, queued_at)
+            pause = min(2 * pause, _LOOK_MAX)
+            with suppress(Unreachable):  # The wait for the queue reports an outage that lasts.
+                if ahead < self._semaphore._current and not self._wait.is_over:
+                    queued, free = yield from self._list_free()
+                    if len(free) <= 1:  # The first waiter keeps up, unless this caller's number is outdated.
+                        yield from self._check()
+                        continue
+                    if ahead < len(free):
+                        ahead = max(ahead, (yield from self._clients_ahead(queued, len(free), queued_at)))
+                    if free[ahead:] and (grant := (yield from self._try_each([jitter.choice(free[ahead:])]))):
+                        return grant
+                pause = min(max(ahead * _LOOK_PER_WAITER, _SHORT_WAIT), _LOOK_MAX)
+
+    def _clients_ahead(self, queued: int, free: int, queued_at: float) -> Operation[int]:
+        """Counts the queue's holder and the clients that have waited longer, or all if they outnumber `free`."""
+        waiters = yield from _reads.waiters(self._pool, self._queue_name, free, self._wait.deadline)
+        waited = monotonic() - queued_at
+        older = sum(waiter.waited > waited for waiter in waiters)
+        return 1 + older if older < len(waiters) else queued
+
+    def _await_first_free(self) -> Operation[Grant | None]:
+        block_ms = 0  # If the number has changed, each waiter in turn learns that without a wait.
+        while True:
+            _, free = yield from self._list_free(block_ms)
+            if free and (grant := (yield from self._take(free, is_first_waiter=True))):
+                return grant
+            if self._wait.is_over:
+                return None
+            if free:  # A slot without a lease can be unavailable, as during a grant delay.
+                yield Event(), monotonic() + min(_SHORT_WAIT, self._wait.rest)
+            else:
+                yield from self._check()
+            block_ms = math.ceil(min(self._pool.next_block_ms("FG.FREE"), self._wait.rest * 1000))
 
     def _take(self, free: list[int], *, is_first_waiter: bool) -> Operation[Grant | None]:
         """Tries the lowest slot, and then the others in random order, so that concurrent callers spread out."""
@@ -155,61 +224,83 @@ class _Steps:
         """Slots may be in different partitions, so the outage of one does not end the round."""
         outages = 0
         for slot in slots:
-            request = LockRequest(f"{self._name}/{slot}", self._ttl, 0, try_deadline=self._try_deadline())
             try:
-                lease = yield from self._locks.acquire(request)
+                return Grant(slot, (yield from self._try(slot)))
             except LockTaken:
-                continue
+                pass
             except Unreachable as outage:
                 self._outage, outages = outage, outages + 1
                 if outages == _FIRST_TRIES or (self._wait.is_over and not self._wait.is_try):
                     break
-                continue
-            try:
-                yield from self._check()  # A reduction may have removed this slot since the last check.
-            except Exception:
-                self._locks.discard(lease)
-                raise
-            return Grant(slot, lease)
         return None
 
-    def _try_deadline(self) -> float | None:
+    def _try(self, suffix: int | str) -> Operation[Lease]:
         deadline = self._wait.deadline
-        return deadline and min(deadline, monotonic() + self._pool.timeout)
+        deadline = deadline and min(deadline, monotonic() + self._pool.timeout)
+        return self._locks.acquire(LockRequest(f"{self._name}/{suffix}", self._ttl, 0, try_deadline=deadline))
 
     def _list_free(self, block_ms: int = 0) -> Operation[tuple[int, list[int]]]:
-        exchange = Exchange(self._pool, self._wait.deadline)
-        queued, free = yield from exchange.send("FG.FREE", self._name, self._permits, block_ms=block_ms)
+        queued, free = yield from self._send("FG.FREE", self._name, self._semaphore._current, block_ms=block_ms)
         self._outage = None
         return queued, free
 
-    def _check(self) -> Operation[None]:
-        end = max(self._wait.end, monotonic() + self._pool.timeout)
-        while not (counts := (yield from self._read_counts())):
-            try:
-                yield from self._create()
-            except (LockTaken, LockLost, InDoubt, Unreachable) as error:
-                if monotonic() >= (self._wait.end if error.verdict == "GRANTS_WITHHELD" else end):
-                    raise
-        self._semaphore._is_checked = counts.permits == self._permits
-        if counts.permits != self._permits:
-            raise PermitsMismatch(
-                "PERMITS_MISMATCH",
-                f"The semaphore has another number of permits: semaphore={self._name} permits={counts.permits}"
-                f" requested={self._permits}. Use that number, or change it with change_permits().",
-            )
+    def _slots_in_use(self) -> Operation[int]:
+        """Returns the number after that of the highest slot that is held."""
+        _, free = yield from self._send("FG.FREE", self._name, _PERMITS_MAX)
+        return 1 + max(set(range(_PERMITS_MAX)).difference(free), default=-1)
 
-    def _create(self) -> Operation[None]:
-        """The wait is short, so that the first callers read the record of one of them, and do not take turns."""
-        lease = yield from self._locks.acquire(LockRequest(self._counts_name, self._brief_ttl, _SHORT_WAIT))
-        try:
-            if not (yield from self._read_counts()):
-                yield from self._write_counts(lease, self._permits)
-        finally:
-            self._locks.discard(lease)
+    def _check(self) -> Operation[None]:
+        if not (yield from self._follow()):
+            yield from self._check_claims()
+        self._semaphore._is_checked = True
+
+    def _admit(self, grant: Grant) -> Operation[bool]:
+        """Returns False if a reduction has removed the slot."""
+        counts = yield from self._follow()
+        if grant.slot >= (counts.permits if counts else self._permits):
+            return False
+        if not counts:
+            grant.lease.claim = yield from self._claim(grant.slot)
+            yield from self._check_claims()  # Of two callers that disagree, at least one sees the other's claim.
+        return True
+
+    def _claim(self, index: int) -> Operation[Lease]:
+        while True:
+            try:
+                return (yield from self._try(f"~{self._permits}.{index}"))
+            except LockTaken:
+                index += self._permits  # The slot's previous holder still has its claim.
+            except Unreachable:
+                if self._wait.is_over:
+                    raise
+                yield Event(), monotonic() + min(_SHORT_WAIT, self._wait.rest)
+
+    def _follow(self) -> Operation[_Counts | None]:
+        counts = yield from self._read_counts()
+        permits = counts.permits if counts else self._permits
+        if permits < self._permits:
+            raise self._mismatch(permits)
+        self._semaphore._current = permits
+        return counts
+
+    def _check_claims(self) -> Operation[None]:
+        for claimed in (yield from self._send("FG.CLAIMS", self._name)):
+            if claimed != self._permits:
+                raise self._mismatch(claimed)
+
+    def _mismatch(self, permits: int) -> PermitsMismatch:
+        self._semaphore._is_checked = False
+        return PermitsMismatch(
+            "PERMITS_MISMATCH",
+            f"The semaphore has another number of permits: semaphore={self._name} permits={permits}"
+            f" requested={self._permits}. Use that number, or change it with change_permits().",
+        )
+
+    def _send(self, command: str, *arguments: str | int, block_ms: int = 0) -> Operation[Any]:
+        return Exchange(self._pool, self._wait.deadline).send(command, *arguments, block_ms=block_ms)
 
     def _read_counts(self) -> Operation[_Counts | None]:
-        record = yield from Exchange(self._pool, self._wait.deadline).send("FG.GET", self._counts_name)
+        record = yield from self._send("FG.GET", self._counts_name)
         if record is None:
             return None
         match = _RECORD.fullmatch(record[2])

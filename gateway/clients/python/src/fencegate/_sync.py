@@ -12,6 +12,7 @@ from ._held import BaseHeldLock, Payload, once
 from ._lease import Lease
 from ._lock_set import BaseLockSet, acquire_all
 from ._native import active_gevent, call_back
+from ._nesting import refuse_own
 from ._reads import Cursor, Holder, Record, Waiter
 from ._request import LockRequest
 from ._semaphore import BaseSemaphore, Grant
@@ -124,14 +125,15 @@ class Semaphore(BaseSemaphore):
         """Waits behind earlier callers for whichever slot is free first, and fences its earlier holders.
 
         Raises `LockTaken` after `timeout`, which may be 0. Without one, it also waits through outages.
-        Raises `PermitsMismatch` if the semaphore has another number of permits.
+        Raises `PermitsMismatch` if its holders gave another number of permits, or a lower one is stored.
         """
         client = self._clients.get()
         return client.acquire(self._acquire(client, timeout), Permit)
 
     def change_permits(self, *, timeout: float | None = None) -> None:
-        """Makes this object's number of permits the semaphore's. Callers with another then get `PermitsMismatch`.
+        """Stores this object's number of permits as the semaphore's.
 
+        Callers with a lower number then use it, and those with a higher one get `PermitsMismatch`.
         A reduction waits for the holders of the removed slots. After `LockTaken` at the `timeout`, call it again.
         """
         client = self._clients.get()
@@ -164,6 +166,7 @@ class Gate:
 
     def _acquire(self, request: LockRequest) -> HeldLock:
         client = self._clients.get()
+        refuse_own(client.pool, [request.name], request.timeout)
         return client.acquire(Call(client.locks.acquire(request), undo=client.locks.discard), HeldLock)
 
     def lock_all(self, names: Iterable[str], *, ttl: float | None = None, timeout: float | None = None) -> LockSet:
@@ -178,7 +181,7 @@ class Gate:
     def semaphore(self, name: str, permits: int, *, ttl: float | None = None) -> Semaphore:
         """Returns a semaphore with 1 to 1,000 permits, which are the locks `name/0`, `name/1` and so on.
 
-        The name has at most 120 bytes. The first acquire by any client stores the number of permits.
+        The name has at most 120 bytes. All callers give the same number, unless a higher one is stored.
         """
         return Semaphore(self._clients, name, permits, ttl)
 
@@ -232,6 +235,10 @@ class Gate:
     def holder(self, name: str) -> Holder | None:
         """Returns who holds a lock or leads an election, or None."""
         return self._query(_reads.holder, name)
+
+    def leases(self, prefix: str = "") -> dict[str, Holder]:
+        """Returns the holders of all locks whose names have a prefix, in the byte order of the names."""
+        return self._query(_reads.leases, prefix)
 
     def waiters(self, name: str) -> list[Waiter]:
         """Returns who waits for a lock, first to last. A semaphore's waiters hold or await `name/queue`."""

@@ -16,6 +16,7 @@ from ._feed import FeedCursor, FeedPage
 from ._held import BaseHeldLock, Payload, once
 from ._lease import Lease
 from ._lock_set import BaseLockSet, acquire_all
+from ._nesting import refuse_own
 from ._reads import Cursor, Holder, Record, Waiter
 from ._request import LockRequest
 from ._semaphore import BaseSemaphore, Grant
@@ -170,6 +171,7 @@ class Gate:
 
     async def _acquire(self, request: LockRequest) -> HeldLock:
         client = self._clients.get()
+        refuse_own(client.pool, [request.name], request.timeout)
         return await client.acquire_async(Call(client.locks.acquire(request), undo=client.locks.discard), HeldLock)
 
     @asynccontextmanager
@@ -256,6 +258,10 @@ class Gate:
     async def holder(self, name: str) -> Holder | None:
         """Returns who holds a lock or leads an election, or None."""
         return await self._query(_reads.holder, name)
+
+    async def leases(self, prefix: str = "") -> dict[str, Holder]:
+        """Returns the holders of all locks whose names have a prefix, in the byte order of the names."""
+        return await self._query(_reads.leases, prefix)
 
     async def waiters(self, name: str) -> list[Waiter]:
         """Returns who waits for a lock, first to last. A semaphore's waiters hold or await `name/queue`."""

@@ -81,6 +81,16 @@ class CommandsTest extends ProxyFixture {
                 run("FG.WAITERS a", "waiters a 0", new WaiterPage(List.of(waiter), 12)));
         assertEquals("[$-1 []]", run("FG.WAITERS a AFTER 12", "waiters a 12", new WaiterPage(List.of(), 0)));
         assertEquals("[:2 [:0 :3]]", run("FG.FREE a 4 BLOCK 9", "freeSlots a 4 9", new FreeSlots(List.of(0, 3), 2)));
+        assertEquals("[:4 :9]", run("FG.CLAIMS a", "claims a", List.of(4, 9)));
+    }
+
+    @Test
+    void listsLeases() throws IOException {
+        final List<InspectedLease> page =
+                List.of(new InspectedLease(new LeaseState("ac", 255, 7, 500, 40, 2, HolderIdentity.UNKNOWN), 9));
+        assertTrue(run("FG.LEASES a AFTER ab COUNT 1", "leases a ab 1", page)
+                .startsWith("['ac' [['resource' 'ac' 'token' '7'"));
+        assertEquals("[$-1 []]", run("FG.LEASES b", "leases b  100", List.of()));
     }
 
     @Test
@@ -165,7 +175,7 @@ class CommandsTest extends ProxyFixture {
                 "CLIENT SETINFO LIB-NAME x|+OK",
                 "CLIENT ID|:1",
                 "CLIENT GETNAME|$-1",
-                "COMMAND COUNT|:28",
+                "COMMAND COUNT|:30",
                 "COMMAND DOCS|[]",
                 "COMMAND INFO fg.get set|[['fg.get' :2 [] :0 :0 :0] $-1]"
             })

@@ -291,6 +291,17 @@ final class FakeBackend implements Backend {
         }
 
         @Override
+        public void leases(
+                final String prefix, final String after, final int count, final Result<List<InspectedLease>> result) {
+            add(result, "leases", prefix, after, count);
+        }
+
+        @Override
+        public void claims(final String name, final Result<List<Integer>> result) {
+            add(result, "claims", name);
+        }
+
+        @Override
         public void label(final String label) {
             // The tests with real servers check labels.
         }

@@ -8,11 +8,13 @@ import io.fencegate.app.request.ClientCommand;
 import io.fencegate.app.request.Durations;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.semaphore.ClaimsQuery;
 import io.fencegate.client.semaphore.Deadline;
 import io.fencegate.client.semaphore.SemaphoreNames;
 import io.fencegate.client.semaphore.StoredPermits;
 import java.lang.annotation.Target;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,8 +25,8 @@ import picocli.CommandLine.Parameters;
         name = "permits",
         description = {
             "Show or change a semaphore's number of permits.",
-            "After a change, callers that give another number get an error, also those that are waiting. A reduction waits"
-                    + " until each slot that it removes has been released, and fences its holder."
+            "A change is stored. Callers that give a lower number then use the stored one, and those that give a higher"
+                    + " number get an error, also if they are waiting. A reduction waits until each slot that it removes has been released, and fences its holder."
         },
         footer = {
             "",
@@ -32,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  $ fencegate permits workers 4 --wait 10m",
             "  semaphore=workers permits=4 slots=4",
             "",
-            "Exit codes: 0 success; 1 refused, no such semaphore, or a slot is still held; 2 invalid usage;"
+            "Exit codes: 0 success; 1 refused, no number to show, or a slot is still held; 2 invalid usage;"
                     + " 3 a server is unreachable."
         })
 public final class PermitsCommand extends ClientCommand {
@@ -79,9 +81,7 @@ public final class PermitsCommand extends ClientCommand {
                                 () -> gate.semaphore(name, permits, TTL).changePermits(waitTime))) {
                     throw incomplete(names, read(gate, names));
                 }
-                print(read(gate, names)
-                        .orElseThrow(() ->
-                                new CommandException(ExitCode.REFUSED, "there is no such semaphore: name=" + name)));
+                print(read(gate, names).orElseGet(() -> claimed(client)));
             }
             return ExitCode.DONE.code();
         } catch (final InterruptedException signalled) {
@@ -94,6 +94,15 @@ public final class PermitsCommand extends ClientCommand {
 
     private static Optional<StoredPermits> read(final FencegateConnection gate, final SemaphoreNames names) {
         return gate.read(names.settings()).map(record -> StoredPermits.parse(names.settings(), record.payload()));
+    }
+
+    private StoredPermits claimed(final FencegateClient client) {
+        final List<Integer> numbers = client.leaseCalls().call(new ClaimsQuery(name));
+        if (numbers.isEmpty()) {
+            throw new CommandException(
+                    ExitCode.REFUSED, "the semaphore has no holder and no stored number of permits: name=" + name);
+        }
+        return new StoredPermits(numbers.getLast(), numbers.getLast());
     }
 
     private CommandException incomplete(final SemaphoreNames names, final Optional<StoredPermits> stored) {

@@ -9,6 +9,7 @@ import io.fencegate.client.error.HolderText;
 import io.fencegate.client.lease.LeaseCalls;
 import io.fencegate.client.query.ListQuery;
 import io.fencegate.client.query.WaitersQuery;
+import io.fencegate.client.session.lease.InspectedLease;
 import io.fencegate.client.session.lease.LeaseInfo;
 import io.fencegate.client.session.lease.WaiterInfo;
 import io.fencegate.codecs.text.NameText;
@@ -62,7 +63,9 @@ public final class LeasesCommand extends ClientCommand {
         final LeaseCalls calls = client.leaseCalls();
         String after = "";
         while (after != null) {
-            final List<LeaseInfo> page = calls.call(new ListQuery(prefix.text(), after, PAGE_SIZE));
+            final List<LeaseInfo> page = calls.call(new ListQuery(prefix.text(), after, PAGE_SIZE)).stream()
+                    .map(InspectedLease::info)
+                    .toList();
             for (final LeaseInfo lease : page) {
                 print(
                         lease,

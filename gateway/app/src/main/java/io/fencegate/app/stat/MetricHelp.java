@@ -88,7 +88,7 @@ final class MetricHelp {
             entry("clientTimeouts", "Client sessions that timed out."),
             entry("positionApplied", "Log position that this node has applied, in bytes."),
             entry("leases", "Leases currently held."),
-            entry("waiters", "Requests waiting for a lease."),
+            entry("waiters", "Requests waiting for a lease or a permit."),
             entry("clients", "Clients that count towards the limit of the lease table."),
             entry("watches", "Active watches."),
             entry("waitersPerResource", "Length of the longest queue."),

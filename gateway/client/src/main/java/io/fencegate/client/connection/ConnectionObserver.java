@@ -20,9 +20,9 @@ public interface ConnectionObserver {
     }
 
     /**
-     * Called when an acquire has ended, also a reentrant one.
+     * Called when an acquire has ended, also a reentrant one, or one of a permit.
      *
-     * @param name the lock's name
+     * @param name the name of the lock or semaphore
      * @param outcome how it ended
      * @param durationNs the time since the call, including the wait for other holders
      */

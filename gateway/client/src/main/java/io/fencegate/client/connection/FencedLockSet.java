@@ -1,6 +1,7 @@
 package io.fencegate.client.connection;
 
 import io.fencegate.client.connection.engine.lock.LockTable;
+import io.fencegate.client.connection.engine.lock.Tenure;
 import io.fencegate.client.semaphore.Deadline;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,24 +18,31 @@ import java.util.function.Function;
  * Several locks that are acquired together, all or none. Every client takes them in the same order, that of their names'
  * UTF-8 bytes, so sets cannot deadlock each other. Writes to different names are not atomic.
  *
- * <p>Each name is a {@link FencedMutex}, whose exceptions an acquire throws. Thread-safe, and not reentrant.
+ * <p>Each name is a {@link FencedLock}, whose exceptions an acquire throws. So the set is reentrant: it adds a hold to each
+ * lock that the thread already has. Thread-safe.
  */
 public final class FencedLockSet {
     private static final int NAMES_MAX = 1000;
 
     private final LockTable locks;
-    private final List<FencedMutex> mutexes;
+    private final List<FencedLock> members;
+    private final Duration outOfOrderWait;
 
-    FencedLockSet(final LockTable locks, final Collection<String> names, final Function<String, FencedMutex> mutexOf) {
+    FencedLockSet(
+            final LockTable locks,
+            final Collection<String> names,
+            final Function<String, FencedLock> lockOf,
+            final Duration outOfOrderWait) {
         this.locks = locks;
+        this.outOfOrderWait = outOfOrderWait;
         final Set<String> distinct = Set.copyOf(names);
         if (distinct.isEmpty() || distinct.size() > NAMES_MAX) {
             throw new IllegalArgumentException("A set has 1 to " + NAMES_MAX + " names: names=" + distinct.size());
         }
-        mutexes = distinct.stream()
-                .map(mutexOf)
+        members = distinct.stream()
+                .map(lockOf)
                 .sorted(Comparator.comparing(
-                        mutex -> mutex.name().getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned))
+                        lock -> lock.name().getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned))
                 .toList();
     }
 
@@ -42,6 +50,8 @@ public final class FencedLockSet {
      * Waits for all locks, also through a sequencer outage.
      *
      * @return a handle that releases them when it is closed
+     * @throws IllegalStateException if this thread already holds one of the names, and an earlier one stays taken for the
+     *     connection's timeout; its holder may be waiting for this thread
      * @throws InterruptedException if the thread is interrupted; no lease is left behind
      */
     public HeldLockSet acquire() throws InterruptedException {
@@ -49,7 +59,7 @@ public final class FencedLockSet {
     }
 
     /**
-     * Waits for all locks for a limited time, as {@link FencedMutex#tryAcquire} does for one.
+     * Waits for all locks for a limited time, as {@link FencedLock#tryAcquire} does for one.
      *
      * @param wait the longest wait for all of them together; zero acquires only free locks
      * @return a handle that releases them when it is closed; or empty if one stayed taken, and then none is held
@@ -61,7 +71,7 @@ public final class FencedLockSet {
 
     /** {@return the names, in the order in which they are acquired} */
     public List<String> names() {
-        return mutexes.stream().map(FencedMutex::name).toList();
+        return members.stream().map(FencedLock::name).toList();
     }
 
     private Optional<HeldLockSet> acquire(final Deadline deadline) throws InterruptedException {
@@ -78,13 +88,21 @@ public final class FencedLockSet {
         while (true) {
             final List<HeldLock> held = new ArrayList<>();
             try {
-                for (final FencedMutex mutex : mutexes) {
-                    final Optional<HeldLock> next = mutex.tryAcquire(deadline.remaining());
+                final int lastOwn = lastOwn();
+                for (final FencedLock lock : members) {
+                    final Optional<HeldLock> next = held.size() < lastOwn && deadline.waitNs() == Long.MAX_VALUE
+                            ? Optional.of(acquireOutOfOrder(lock, members.get(lastOwn)))
+                            : lock.tryAcquire(deadline.remaining());
                     if (next.isEmpty()) {
                         return Optional.empty();
                     }
                     held.add(next.get());
                 }
+                // Starting over would hide the loss of an enclosing hold.
+                held.stream()
+                        .map(HeldLock::tenure)
+                        .filter(tenure -> tenure.holdCount() > 1)
+                        .forEach(Tenure::checkNotLost);
                 if (held.stream().allMatch(HeldLock::isHeld)) {
                     final HeldLockSet set = new HeldLockSet(List.copyOf(held));
                     held.clear();
@@ -97,5 +115,21 @@ public final class FencedLockSet {
                 return Optional.empty();
             }
         }
+    }
+
+    /** Returns the index of the last name that this thread holds, or -1. */
+    private int lastOwn() {
+        int index = members.size() - 1;
+        while (index >= 0 && members.get(index).holdCount() == 0) {
+            index--;
+        }
+        return index;
+    }
+
+    private HeldLock acquireOutOfOrder(final FencedLock lock, final FencedLock own) throws InterruptedException {
+        return lock.tryAcquire(outOfOrderWait)
+                .orElseThrow(() -> new IllegalStateException("The lock " + lock.name()
+                        + " has stayed taken, and its holder may be waiting for " + own.name()
+                        + ", which this thread already holds. Take both with one lockAll, or use tryAcquire."));
     }
 }

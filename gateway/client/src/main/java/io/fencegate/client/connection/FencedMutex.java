@@ -36,7 +36,7 @@ public final class FencedMutex {
         this(locks, queries, new LockRequest(name, ttl, false));
     }
 
-    private FencedMutex(final LockTable locks, final Queries queries, final LockRequest request) {
+    FencedMutex(final LockTable locks, final Queries queries, final LockRequest request) {
         this.locks = locks;
         this.queries = queries;
         this.request = request;
@@ -93,6 +93,7 @@ public final class FencedMutex {
      * Waits for the lock, also through a sequencer outage.
      *
      * @return a handle that unlocks when it is closed
+     * @throws IllegalStateException if this thread holds the {@link FencedLock} of the same name
      * @throws InterruptedException if the thread is interrupted; no lease is left behind
      */
     public HeldLock acquire() throws InterruptedException {

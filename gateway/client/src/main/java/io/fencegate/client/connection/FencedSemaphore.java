@@ -19,9 +19,10 @@ import java.util.Optional;
  * }</pre>
  *
  * <p>Waiters are served in order, and get whichever slot is free first. As for a lock, the threads of one connection share
- * one place in the queue. A newcomer passes the waiters only while there are more free slots than waiters.
- * The semaphore also uses the names {@code workers/queue} and {@code workers/permits}, and needs a
- * gateway and the rights {@code acquire} and {@code watch}. An acquire throws what that of a {@link FencedMutex} throws.
+ * one place in the queue. A caller passes others only while there is a free slot for each of them too. The semaphore uses
+ * further names under {@code workers/}, and needs a gateway and the rights {@code acquire} and {@code watch}. Once it is
+ * idle, only what its holders have written and a {@linkplain #changePermits changed number} remain. An acquire throws what
+ * that of a {@link FencedMutex} throws.
  *
  * <p>Thread-safe. It is not reentrant: each acquire takes another slot.
  */
@@ -33,8 +34,8 @@ public final class FencedSemaphore {
     FencedSemaphore(final LockTable table, final Queries queries, final SemaphoreNames names, final Duration ttl) {
         this.table = table;
         this.names = names;
-        final SlotSemaphore.Locks locks = (name, lockTtl, wait) ->
-                new FencedMutex(table, queries, name, lockTtl).tryAcquire(wait).orElse(null);
+        final SlotSemaphore.Locks locks = (request, wait) ->
+                new FencedMutex(table, queries, request).tryAcquire(wait).orElse(null);
         slots = new SlotSemaphore(table, queries, locks, names, ttl);
     }
 
@@ -63,8 +64,8 @@ public final class FencedSemaphore {
     }
 
     /**
-     * Makes this object's number of permits the semaphore's. Acquires with another number fail from then on, also those
-     * that are waiting. A reduction then waits until each slot that it removes has been released, and fences its holder.
+     * Stores this object's number of permits as the semaphore's. From then on, acquires with a lower number use the stored
+     * one, and those with a higher number fail, also if they are waiting. A reduction then waits until each slot that it removes has been released, and fences its holder.
      *
      * @param wait the longest wait for those slots, and for another change
      * @return whether the change is complete; if not, it may have begun, and another call completes it
@@ -95,14 +96,23 @@ public final class FencedSemaphore {
     }
 
     private Optional<Permit> acquire(final Deadline deadline) throws InterruptedException {
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
+        Permit permit = null;
+        boolean hasFailed = false;
         try {
-            return Optional.ofNullable(slots.acquire(deadline));
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            permit = slots.acquire(deadline);
+            return Optional.ofNullable(permit);
+        } catch (final RuntimeException failure) {
+            hasFailed = true;
+            throw failure;
         } catch (final Error error) {
+            hasFailed = true;
             table.loseAllIfOutOfMemory(error);
             throw error;
+        } finally {
+            table.report(name(), permit != null, hasFailed, deadline.startNs());
         }
     }
 }

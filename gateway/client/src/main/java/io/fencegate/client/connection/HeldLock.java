@@ -380,6 +380,25 @@ public final class HeldLock implements AutoCloseable {
         }
     }
 
+    /** Like {@link #close()} for each lock, but within one timeout. It throws the first failure. */
+    static void closeAll(final List<HeldLock> locks) {
+        RuntimeException first = null;
+        for (final HeldLock released : releaseAll(locks)) {
+            try {
+                released.tenure.throwIfReleasedWithFailure();
+            } catch (final RuntimeException failure) {
+                if (first == null) {
+                    first = failure;
+                } else {
+                    first.addSuppressed(failure);
+                }
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
+    }
+
     /** Like {@link #release()} for each lock, but within one timeout. Returns those that were still open. */
     static List<HeldLock> releaseAll(final List<HeldLock> locks) {
         final List<HeldLock> open = new ArrayList<>();

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /**
  * The locks of a {@link FencedLockSet}. Losing one loses the set; the others stay taken until it is closed. Any thread may
- * use or close it.
+ * use or close it, within the limits on reentrant holds that {@link HeldLock} describes.
  */
 public final class HeldLockSet implements AutoCloseable {
     private final Map<String, HeldLock> byName = new LinkedHashMap<>();
@@ -70,21 +70,7 @@ public final class HeldLockSet implements AutoCloseable {
     /** Closes all locks together. It then throws the first failure of {@link HeldLock#close()}, if any. */
     @Override
     public void close() {
-        RuntimeException first = null;
-        for (final HeldLock released : HeldLock.releaseAll(locks)) {
-            try {
-                released.tenure().throwIfReleasedWithFailure();
-            } catch (final RuntimeException failure) {
-                if (first == null) {
-                    first = failure;
-                } else {
-                    first.addSuppressed(failure);
-                }
-            }
-        }
-        if (first != null) {
-            throw first;
-        }
+        HeldLock.closeAll(locks);
     }
 
     @Override

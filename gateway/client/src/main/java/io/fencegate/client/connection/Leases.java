@@ -76,7 +76,9 @@ public final class Leases {
         if (limit < 1) {
             throw new IllegalArgumentException("The limit must be positive: limit=" + limit);
         }
-        return queries.call(new ListQuery(prefix, after, limit));
+        return queries.call(new ListQuery(prefix, after, limit)).stream()
+                .map(InspectedLease::info)
+                .toList();
     }
 
     /**

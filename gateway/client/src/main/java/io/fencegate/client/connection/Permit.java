@@ -1,13 +1,17 @@
 package io.fencegate.client.connection;
 
+import java.util.List;
+
 /** One permit of a {@link FencedSemaphore}: a numbered slot, and the lock of that slot. Any thread may use or close it. */
 public final class Permit implements AutoCloseable {
     private final int slot;
-    private final HeldLock lock;
 
-    Permit(final int slot, final HeldLock lock) {
+    /** The claim, if there is one, and then the slot's lock. */
+    private final List<HeldLock> locks;
+
+    Permit(final int slot, final List<HeldLock> locks) {
         this.slot = slot;
-        this.lock = lock;
+        this.locks = locks;
     }
 
     /** {@return the slot's number, from 0} */
@@ -17,17 +21,17 @@ public final class Permit implements AutoCloseable {
 
     /** {@return the slot's lock, with its token, and the log that the slot's earlier holders have written} */
     public HeldLock lock() {
-        return lock;
+        return locks.getLast();
     }
 
     /** Gives the permit back, as {@link HeldLock#close()} does. */
     @Override
     public void close() {
-        lock.close();
+        HeldLock.closeAll(locks);
     }
 
     @Override
     public String toString() {
-        return "Permit[" + lock + "]";
+        return "Permit[" + lock() + "]";
     }
 }

@@ -1,15 +1,15 @@
 package io.fencegate.client.query;
 
 import io.fencegate.client.sequencer.Refusals;
+import io.fencegate.client.session.lease.InspectedLease;
 import io.fencegate.client.session.lease.LeaseCommand;
-import io.fencegate.client.session.lease.LeaseInfo;
 import io.fencegate.client.session.lease.LeaseResponse;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Lists leases in name order. */
-public final class ListQuery implements LeaseQuery<List<LeaseInfo>> {
-    private final List<LeaseInfo> leases = new ArrayList<>();
+public final class ListQuery implements LeaseQuery<List<InspectedLease>> {
+    private final List<InspectedLease> leases = new ArrayList<>();
     private final String prefix;
     private final int limit;
     private String after;
@@ -33,13 +33,13 @@ public final class ListQuery implements LeaseQuery<List<LeaseInfo>> {
 
     @Override
     public boolean continuesAfter(final LeaseResponse response) {
-        response.inspected().forEach(lease -> leases.add(lease.info()));
+        leases.addAll(response.inspected());
         after = response.pageLast();
         return after != null && leases.size() < limit;
     }
 
     @Override
-    public List<LeaseInfo> result(final LeaseResponse last) {
+    public List<InspectedLease> result(final LeaseResponse last) {
         if (last.verdict() != null) {
             throw Refusals.of(prefix, 0, last);
         }

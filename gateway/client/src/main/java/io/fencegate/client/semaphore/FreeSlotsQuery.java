@@ -40,7 +40,8 @@ public final class FreeSlotsQuery implements LeaseQuery<FreeSlots> {
             }
         }
         after = response.pageLast();
-        return after != null;
+        // The claims come last.
+        return after != null && !after.startsWith(SemaphoreNames.claimsOf(names.name()));
     }
 
     @Override

@@ -49,9 +49,24 @@ public record SemaphoreNames(String name, int permits) {
         return settingsOf(name);
     }
 
-    /** Returns {@link #settings()} of a semaphore's name, which is the longest of its names. */
+    /** Returns {@link #settings()} of a semaphore's name. */
     public static String settingsOf(final String name) {
         return name + "/permits";
+    }
+
+    /** Returns one of the locks with which holders claim this number of permits. */
+    public String claim(final int index) {
+        final String claim = claimsOf(name) + permits + "." + index;
+        if (!ResourceName.isValid(claim)) {
+            throw new IllegalArgumentException("The semaphore's name is too long for this many permits: name=" + name
+                    + " permits=" + permits + ". Shorten it to 118 bytes, or store the number with changePermits.");
+        }
+        return claim;
+    }
+
+    /** Returns what the names of a semaphore's claims begin with. */
+    static String claimsOf(final String name) {
+        return name + "/~";
     }
 
     /** Returns the slot that a lock with this semaphore's prefix is, or {@link #NO_SLOT}. */

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /**
  * The record that stores a semaphore's size.
  *
- * @param permits the number that callers must give
+ * @param permits the number of slots that callers use
  * @param slots how many slots may be held, which is more until a reduction is complete
  */
 public record StoredPermits(int permits, int slots) {

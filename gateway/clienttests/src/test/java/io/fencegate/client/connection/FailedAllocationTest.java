@@ -131,8 +131,8 @@ class FailedAllocationTest {
     private FencedSemaphore failingAfterItsFirstGrant(final FencegateConnection gate, final String name)
             throws ReflectiveOperationException {
         final FencedSemaphore semaphore = gate.semaphore(name, 1, TTL);
-        final SlotSemaphore.Locks failing = (lock, ttl, wait) -> {
-            gate.mutex(lock, ttl).acquire();
+        final SlotSemaphore.Locks failing = (request, wait) -> {
+            gate.mutex(request.name(), request.ttl()).acquire();
             throw wrappedOutOfMemory();
         };
         final LockTable table = (LockTable) field(gate, "locks").get(gate);

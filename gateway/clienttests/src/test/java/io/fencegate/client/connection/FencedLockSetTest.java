@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.session.lease.LeaseInfo;
+import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
 import io.fencegate.testsupport.Await;
 import java.time.Duration;
@@ -85,6 +86,45 @@ class FencedLockSetTest {
             assertThrows(LockLostException.class, () -> set.get("lost/a"));
         }
         assertEquals(List.of(), other.leases().list("lost/"));
+    }
+
+    @Test
+    void aSetAddsAHoldToTheLocksThatItsThreadHas(final FencegateConnection gate) throws Exception {
+        final FencedLockSet both = gate.lockAll(List.of("own/a", "own/b"));
+        try (HeldLock outer = gate.lock("own/b").acquire()) {
+            try (HeldLockSet middle = both.acquire();
+                    HeldLockSet inner = both.acquire()) {
+                assertEquals(outer.token(), inner.get("own/b").token());
+                assertEquals(middle.get("own/a").token(), inner.get("own/a").token());
+                assertEquals(
+                        Optional.empty(),
+                        spawn(() -> both.tryAcquire(Duration.ZERO)).get());
+                assertThrows(IllegalStateException.class, gate.mutex("own/a")::acquire);
+            }
+            assertEquals(
+                    List.of("own/b"),
+                    gate.leases().list("own/").stream().map(LeaseInfo::name).toList());
+            outer.write(bytes(1));
+        }
+        assertEquals(List.of(), gate.leases().list("own/"));
+    }
+
+    @Test
+    void aNestedSetFailsInsteadOfDeadlockingWithOneThatAwaitsItsThread(
+            final EmbeddedFencegate kit, final FencegateConnection other) throws Exception {
+        final List<String> names = List.of("cycle/a", "cycle/b");
+        try (FencegateConnection gate = FencegateConnection.connect(kit.url() + "&timeout=2s")) {
+            final Future<HeldLockSet> rival;
+            try (HeldLock _ = gate.lock("cycle/b").acquire()) {
+                rival = spawn(other.lockAll(names)::acquire);
+                Await.until(() -> other.leases().waiters("cycle/b").size() == 1);
+
+                final String message = assertThrows(IllegalStateException.class, gate.lockAll(names)::acquire)
+                        .getMessage();
+                assertTrue(message.contains("cycle/a") && message.contains("cycle/b"), message);
+            }
+            assertTrue(rival.get().isHeld());
+        }
     }
 
     /** Returns the next offset, which must be the same for both names whenever the set is held. */

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
@@ -48,8 +49,8 @@ class FencedSemaphoreTest {
         assertEquals(
                 IntStream.range(0, 20).boxed().toList(), slots.stream().sorted().toList());
         assertEquals(Optional.empty(), gate.semaphore("crowd", 20).tryAcquire(Duration.ofMillis(50)));
-        assertEquals(20, gate.leases().list("crowd/").size());
-        assertTrue(gate.list("crowd/permits").get(0).isKept());
+        assertEquals(20, gate.leases().list("crowd/~20.").size());
+        assertEquals(20, gate.heldLocks() + other.heldLocks());
         Reference.reachabilityFence(tries);
     }
 
@@ -91,14 +92,102 @@ class FencedSemaphoreTest {
     }
 
     @Test
-    void aTryWithAnOutdatedNumberFailsAlthoughItsSlotsAreTaken(final FencegateConnection gate) throws Exception {
+    void aTryFindsTheSlotsThatWereAdded(final FencegateConnection gate) throws Exception {
         final FencedSemaphore outdated = gate.semaphore("outdated", 1);
         try (Permit zero = outdated.acquire()) {
-            assertTrue(gate.semaphore("outdated", 4).changePermits(LONG)
+            assertTrue(gate.semaphore("outdated", 2).changePermits(LONG)
                     && zero.lock().isHeld());
 
-            assertThrows(PermitsMismatchException.class, () -> outdated.tryAcquire(Duration.ZERO));
+            assertEquals(1, outdated.tryAcquire(Duration.ZERO).orElseThrow().slot());
+            assertEquals(Optional.empty(), outdated.tryAcquire(Duration.ZERO));
+            assertTrue(gate.list("outdated/permits").getFirst().isKept());
         }
+    }
+
+    @Test
+    void anIdleSemaphoreLeavesNothingBehind(final FencegateConnection gate) throws Exception {
+        gate.semaphore("idle", 2).acquire().close();
+        assertEquals(List.of(), gate.leases().list("idle/"));
+        gate.semaphore("idle", 3).acquire().lock().close();
+        Await.until(() -> gate.leases().list("idle/").isEmpty());
+
+        assertTrue(gate.list("idle/").stream().allMatch(name -> name.nextOffset() == 0 && !name.isKept()));
+    }
+
+    @Test
+    void callersThatDisagreeNeverHoldPermitsTogether(final FencegateConnection gate, final FencegateConnection other)
+            throws Exception {
+        final FencedSemaphore two = gate.semaphore("disputed", 2);
+        final FencedSemaphore three = other.semaphore("disputed", 3);
+        // Each has now passed its first check, so only the one after its claim can refuse it.
+        two.acquire().close();
+        three.acquire().close();
+
+        try (Permit _ = two.acquire()) {
+            assertEquals(
+                    2,
+                    assertThrows(PermitsMismatchException.class, three::acquire).permits());
+            assertThrows(PermitsMismatchException.class, other.semaphore("disputed", 1)::acquire);
+        }
+        Await.until(() -> gate.leases().list("disputed/").isEmpty());
+    }
+
+    @Test
+    void aClaimIsFoundAfterManyOfAnotherNumber(final FencegateConnection gate) throws Exception {
+        final List<String> claims =
+                IntStream.range(0, 200).mapToObj(i -> "paged/~200." + i).toList();
+        try (HeldLockSet _ = gate.lockAll(claims).acquire();
+                HeldLock _ = gate.mutex("paged/~2000.0").acquire()) {
+            assertEquals(
+                    2000,
+                    assertThrows(PermitsMismatchException.class, gate.semaphore("paged", 200)::acquire)
+                            .permits());
+        }
+    }
+
+    @Test
+    void waitersTakeFreeSlotsInOrderWhileTheQueueIsSlow(
+            final FencegateConnection gate, final FencegateConnection second, final FencegateConnection third)
+            throws Exception {
+        final List<Permit> held = new ArrayList<>();
+        while (held.size() < 4) {
+            held.add(gate.semaphore("backlog", 4).acquire());
+        }
+        try (HeldLock _ = gate.mutex("backlog/queue").acquire()) {
+            final Future<Permit> early = spawn(second.semaphore("backlog", 4)::acquire);
+            Await.until(
+                    () -> gate.leases().waiters("backlog/queue").stream().anyMatch(first -> first.waitedMs() > 200));
+            final List<Future<Permit>> late = List.of(
+                    spawn(third.semaphore("backlog", 4)::acquire), spawn(third.semaphore("backlog", 4)::acquire));
+            Await.until(() -> gate.leases().waiters("backlog/queue").size() == 2);
+
+            held.subList(0, 2).forEach(Permit::close);
+            assertEquals(1, early.get().slot());
+            assertTrue(late.stream().noneMatch(Future::isDone));
+            held.subList(2, 4).forEach(Permit::close);
+            assertEquals(2 + 3, late.get(0).get().slot() + late.get(1).get().slot());
+        }
+    }
+
+    @Test
+    void observersSeeOneAcquireWithTheWholeWait(final FencegateConnection gate, final FencegateConnection other)
+            throws Exception {
+        final List<String> seen = new CopyOnWriteArrayList<>();
+        final Duration wait = Duration.ofMillis(50);
+        other.addObserver(new ConnectionObserver() {
+            @Override
+            public void onAcquire(final String name, final AcquireOutcome outcome, final long durationNs) {
+                seen.add(name + " " + outcome
+                        + (outcome == AcquireOutcome.NOT_ACQUIRED && durationNs < wait.toNanos() ? " early" : ""));
+            }
+        });
+        try (Permit _ = gate.semaphore("observed", 1).acquire()) {
+            assertEquals(Optional.empty(), other.semaphore("observed", 1).tryAcquire(wait));
+            assertThrows(PermitsMismatchException.class, other.semaphore("observed", 2)::acquire);
+        }
+        other.semaphore("observed", 1).acquire().close();
+
+        assertEquals(List.of("observed NOT_ACQUIRED", "observed FAILED", "observed ACQUIRED"), seen);
     }
 
     @Test
@@ -113,30 +202,36 @@ class FencedSemaphoreTest {
             waiter.interrupt();
 
             assertInstanceOf(InterruptedException.class, failureOf(wait));
-            Await.until(() -> gate.leases().list("interrupted/").size() == 1
+            Await.until(() -> gate.leases().holder("interrupted/queue").isEmpty()
                     && permit.lock().isHeld());
         }
     }
 
     @Test
-    void anIncreaseFailsTheOldWaitersAndServesTheNewOnes(
-            final FencegateConnection gate, final FencegateConnection other) throws Exception {
+    void anIncreaseLetsTheWaitersIn(final FencegateConnection gate, final FencegateConnection other) throws Exception {
         final Permit held = gate.semaphore("grown", 1).acquire();
-        assertEquals(
-                1,
-                assertThrows(
-                                PermitsMismatchException.class,
-                                () -> other.semaphore("grown", 2).acquire())
-                        .permits());
-        final List<Future<Permit>> outdated = List.of(
-                spawn(() -> other.semaphore("grown", 1).acquire()),
-                spawn(() -> gate.semaphore("grown", 1).acquire()));
+        final List<Future<Permit>> waits =
+                List.of(spawn(other.semaphore("grown", 1)::acquire), spawn(gate.semaphore("grown", 1)::acquire));
         Await.until(() -> gate.leases().waiters("grown/queue").size() == 1);
 
-        assertTrue(gate.semaphore("grown", 2).changePermits(LONG));
-        outdated.forEach(wait -> assertInstanceOf(PermitsMismatchException.class, failureOf(wait)));
-        assertEquals(1, other.semaphore("grown", 2).acquire().slot());
+        assertTrue(gate.semaphore("grown", 3).changePermits(LONG));
+        assertEquals(1 + 2, waits.get(0).get().slot() + waits.get(1).get().slot());
+        assertEquals(Optional.empty(), other.semaphore("grown", 3).tryAcquire(Duration.ZERO));
+        assertThrows(PermitsMismatchException.class, other.semaphore("grown", 4)::acquire);
         assertTrue(held.lock().isHeld());
+    }
+
+    @Test
+    void aCallerThatHasFollowedAnIncreaseGetsNoSlotThatWasRemovedSince(final FencegateConnection gate)
+            throws Exception {
+        final FencedSemaphore follower = gate.semaphore("undone", 1);
+        assertTrue(gate.semaphore("undone", 2).changePermits(LONG));
+        try (Permit _ = follower.acquire()) {
+            assertTrue(gate.semaphore("undone", 1).changePermits(LONG));
+
+            assertEquals(Optional.empty(), follower.tryAcquire(Duration.ZERO));
+            assertEquals(Optional.empty(), gate.leases().holder("undone/1"));
+        }
     }
 
     @Test

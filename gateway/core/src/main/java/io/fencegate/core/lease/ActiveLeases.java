@@ -40,6 +40,7 @@ final class ActiveLeases {
     private final UnsafeBuffer lookupKey = new UnsafeBuffer(new byte[0]);
     private final RecentEnds recentEnds = new RecentEnds();
     private final WithheldGrants withheld = new WithheldGrants();
+    private final FirstWaiters firstWaiters = new FirstWaiters(leases);
     private final SettledNames settled;
     private long waitOrderLast;
     private LeaseEntry mostWanted;
@@ -154,7 +155,11 @@ final class ActiveLeases {
 
     /** Returns the length of the longest queue, as of the last wait that joined one. It is for monitoring only. */
     int longestQueue() {
-        return mostWanted == null ? 0 : mostWanted.queue().size();
+        return Math.max(mostWanted == null ? 0 : waitersOf(mostWanted), Math.min(1, firstWaiters.count()));
+    }
+
+    private static int waitersOf(final LeaseEntry lease) {
+        return lease.queue().size() + (lease.isOfFirstWaiter() ? 1 : 0);
     }
 
     /** Cancels a wait. If it has already expired, times it out and returns false. */
@@ -189,7 +194,11 @@ final class ActiveLeases {
         final long endMs = Math.min(lease.deadlineMs(), logTimeMs);
         if (lease.grantedMs() != LeaseEntry.TIME_UNKNOWN) {
             times.onLeaseEnded(lease.ageMs(endMs));
+            if (lease.isOfFirstWaiter()) {
+                times.onWaitEnded(lease.ageMs(endMs));
+            }
         }
+        firstWaiters.onEnded(lease);
         recentEnds.add(lease.name(), endMs, end != LeaseEnd.RELEASED || lease.isReleased());
         watches.publish(
                 switch (end) {
@@ -316,6 +325,7 @@ final class ActiveLeases {
         leases.add(lease);
         leasesByDeadline.add(lease);
         lease.holder().leaseStarted();
+        firstWaiters.onStarted(lease);
     }
 
     /** Appends a wait to its lease's queue. */
@@ -323,7 +333,7 @@ final class ActiveLeases {
         waitOrderLast = Math.max(waitOrderLast, order);
         wait.waitFor(lease, deadlineMs, order);
         lease.queue().append(wait);
-        if (lease.queue().size() > longestQueue()) {
+        if (waitersOf(lease) >= longestQueue()) {
             mostWanted = lease;
         }
         waitsByDeadline.add(wait);
@@ -393,6 +403,10 @@ final class ActiveLeases {
         return handOverWork;
     }
 
+    int firstWaiters() {
+        return firstWaiters.count();
+    }
+
     int waits() {
         return waitsByDeadline.size();
     }
@@ -459,6 +473,7 @@ final class ActiveLeases {
         lease.mark(settled.take(lease.name()));
         leasesByDeadline.changed(lease);
         holder.leaseStarted();
+        firstWaiters.onStarted(lease);
         cache.touch(holder, logTimeMs);
         publishEvent(LeaseEventKind.GRANTED, lease, logTimeMs);
         respond(head, LeaseVerdict.GRANTED, lease, logTimeMs);

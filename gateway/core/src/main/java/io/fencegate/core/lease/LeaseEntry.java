@@ -24,6 +24,7 @@ final class LeaseEntry extends NameTree.Node<LeaseEntry> implements ExpiryQueue.
     private long grantedMs;
     private long mark;
     private boolean isReleased;
+    private boolean isOfFirstWaiter;
     private int slot;
 
     /** Initializes this entry for a resource. */
@@ -57,6 +58,15 @@ final class LeaseEntry extends NameTree.Node<LeaseEntry> implements ExpiryQueue.
     /** Returns the mark of the settled release that this lease has followed, or 0. */
     long mark() {
         return mark;
+    }
+
+    void isOfFirstWaiter(final boolean value) {
+        isOfFirstWaiter = value;
+    }
+
+    /** See {@link FirstWaiters}. */
+    boolean isOfFirstWaiter() {
+        return isOfFirstWaiter;
     }
 
     /** Returns whether no lease has started yet, because grants were withheld when the first waiter came. */

@@ -456,6 +456,11 @@ public final class LeaseTable {
         return leases.waits();
     }
 
+    /** Returns the number of semaphores that have a first waiter, who holds a lease and so is not among {@link #waiters}. */
+    public int firstWaiters() {
+        return leases.firstWaiters();
+    }
+
     /** Returns the length of the longest queue. A queue that no wait has joined lately may be overlooked. */
     public int waitersPerResource() {
         return leases.longestQueue();

@@ -8,6 +8,7 @@ import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.TokenSequence;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.agrona.DirectBuffer;
@@ -154,6 +155,31 @@ final class LeaseTableTest {
 
         assertEquals("a", last.getStringWithoutLengthUtf8(0, last.capacity()));
         assertEquals(2, seen[0], "the second was shown and declined");
+    }
+
+    @Test
+    void theHolderOfASemaphoresQueueCountsAsAWaiter() {
+        final List<Long> waitsMs = new ArrayList<>();
+        table.reportTimesTo(new LeaseTimeSink() {
+            @Override
+            public void onWaitEnded(final long waitedMs) {
+                waitsMs.add(waitedMs);
+            }
+        });
+        table.enableSharedSessions();
+        acquire("mail/1st", 1, 1, 9_000, 0);
+        acquire("mail/queue", 1, 2, 1_000, 0);
+        acquire("pool/12", 1, 3, 9_000, 0);
+        acquire("pool/queue", 2, 1, 1_000, 0);
+        assertEquals(List.of(1, 1), List.of(table.firstWaiters(), table.waitersPerResource()));
+        acquire("pool/queue", 3, 1, 500, 5_000);
+        assertEquals(List.of(1, 2), List.of(table.firstWaiters(), table.waitersPerResource()));
+
+        table.sweep(1_000, 10);
+        assertEquals(List.of(1, 0), List.of(table.firstWaiters(), table.waiters()));
+        table.sweep(1_500, 10);
+        assertEquals(List.of(0, 0), List.of(table.firstWaiters(), table.waitersPerResource()));
+        assertEquals(List.of(1_000L, 1_000L, 500L), waitsMs);
     }
 
     private void acquire(

@@ -108,11 +108,17 @@ public interface Caller {
     /** Describes a lease. The value is null if nobody holds it. */
     void holder(String name, Result<InspectedLease> result);
 
+    /** Lists up to {@code count} leases in name order. The prefix and the name to continue after may be empty. */
+    void leases(String prefix, String after, int count, Result<List<InspectedLease>> result);
+
     /** Lists a page of a lock's waiters, from the cursor of the page before, or 0. */
     void waiters(String name, long cursor, Result<WaiterPage> result);
 
     /** Finds a semaphore's free slots. If there is none, it waits for one, or for a change of the number of permits. */
     void freeSlots(String name, int permits, long blockMs, Result<FreeSlots> result);
+
+    /** Finds the numbers of permits that a semaphore's holders have claimed. */
+    void claims(String name, Result<List<Integer>> result);
 
     /** Sets a valid label for the later acquires that have a request ID, or null for the proxy's own. */
     void label(String label);

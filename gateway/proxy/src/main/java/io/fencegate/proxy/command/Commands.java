@@ -93,6 +93,8 @@ public final class Commands {
             case DELETE -> FencegateCommands.delete(session, call, arguments);
             case LIST -> FencegateCommands.list(session, call, arguments);
             case HOLDER -> FencegateCommands.holder(session, call, arguments);
+            case LEASES -> FencegateCommands.leases(session, call, arguments);
+            case CLAIMS -> FencegateCommands.claims(session, call, arguments);
             case WAITERS -> FencegateCommands.waiters(session, call, arguments);
             case FREE -> FencegateCommands.freeSlots(session, call, arguments);
             case LAST_END -> FencegateCommands.lastEnd(session, call, arguments);

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 final class FencegateCommands {
     static final int COUNT_DEFAULT = 100;
 
-    private static final int LIST_COUNT_MAX = 1_000;
     private static final int ID_LENGTH_MIN = 16;
     private static final int ID_LENGTH_MAX = 128;
     private static final long SERIAL_MAX = (1L << 53) - 1;
@@ -125,21 +124,23 @@ final class FencegateCommands {
     }
 
     static void list(final Session session, final Call call, final Arguments arguments) {
-        // Options come in pairs, so a prefix may also be the word COUNT or AFTER.
-        final String prefix = arguments.remaining() % 2 == 1 ? arguments.name() : "";
-        String after = "";
-        int count = COUNT_DEFAULT;
-        while (arguments.remaining() > 0) {
-            if (arguments.accept("AFTER")) {
-                after = arguments.name();
-            } else if (arguments.accept("COUNT")) {
-                count = (int) arguments.number("COUNT", 1, LIST_COUNT_MAX);
-            } else {
-                arguments.end();
-            }
-        }
-        final int pageSize = count;
-        session.caller().list(prefix, after, count, call.result((out, page) -> Replies.page(out, page, pageSize)));
+        final ListOptions list = ListOptions.parse(arguments);
+        session.caller()
+                .list(
+                        list.prefix(),
+                        list.after(),
+                        list.count(),
+                        call.result((out, page) -> Replies.page(out, page, list.count())));
+    }
+
+    static void leases(final Session session, final Call call, final Arguments arguments) {
+        final ListOptions list = ListOptions.parse(arguments);
+        session.caller()
+                .leases(
+                        list.prefix(),
+                        list.after(),
+                        list.count(),
+                        call.result((out, page) -> Replies.leases(out, page, list.count())));
     }
 
     static void holder(final Session session, final Call call, final Arguments arguments) {
@@ -160,6 +161,10 @@ final class FencegateCommands {
         arguments.end();
         call.markBlocking(blockMs);
         session.caller().freeSlots(name, permits, blockMs, call.result(Replies::freeSlots));
+    }
+
+    static void claims(final Session session, final Call call, final Arguments arguments) {
+        session.caller().claims(arguments.name(), call.result(Replies::integers));
     }
 
     private static long readOffset(final Arguments arguments) {

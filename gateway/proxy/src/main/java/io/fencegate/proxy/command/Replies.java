@@ -84,16 +84,25 @@ final class Replies {
     }
 
     static void page(final ReplyEncoder out, final List<ResourceInfo> resources, final int pageSize) {
+        beginPage(out, resources.size() < pageSize ? null : resources.getLast().name(), resources.size());
+        resources.forEach(resource -> resource(out, resource));
+    }
+
+    static void leases(final ReplyEncoder out, final List<InspectedLease> leases, final int pageSize) {
+        beginPage(
+                out, leases.size() < pageSize ? null : leases.getLast().state().resource(), leases.size());
+        leases.forEach(lease -> holder(out, lease));
+    }
+
+    /** {@code next} is where the next page starts, or null on the last. */
+    private static void beginPage(final ReplyEncoder out, final String next, final int size) {
         out.array(2);
-        if (resources.size() < pageSize) {
+        if (next == null) {
             out.nil();
         } else {
-            out.text(resources.getLast().name());
+            out.text(next);
         }
-        out.array(resources.size());
-        for (final ResourceInfo resource : resources) {
-            resource(out, resource);
-        }
+        out.array(size);
     }
 
     static void holder(final ReplyEncoder out, final InspectedLease inspected) {
@@ -117,13 +126,10 @@ final class Replies {
     }
 
     static void waiters(final ReplyEncoder out, final WaiterPage page) {
-        out.array(2);
-        if (page.cursor() == 0) {
-            out.nil();
-        } else {
-            out.text(Long.toString(page.cursor()));
-        }
-        out.array(page.waiters().size());
+        beginPage(
+                out,
+                page.cursor() == 0 ? null : Long.toString(page.cursor()),
+                page.waiters().size());
         for (final WaiterInfo waiter : page.waiters()) {
             out.map(5);
             out.text("clientId").text(HexFormat.of().toHexDigits(waiter.clientId()));
@@ -135,8 +141,12 @@ final class Replies {
 
     static void freeSlots(final ReplyEncoder out, final FreeSlots free) {
         out.array(2).integer(free.queued());
-        out.array(free.slots().size());
-        free.slots().forEach(out::integer);
+        integers(out, free.slots());
+    }
+
+    static void integers(final ReplyEncoder out, final List<Integer> values) {
+        out.array(values.size());
+        values.forEach(out::integer);
     }
 
     private static void identity(final ReplyEncoder out, final HolderIdentity identity) {

@@ -9,7 +9,9 @@ import io.fencegate.client.log.FeedBookmark;
 import io.fencegate.client.log.FeedPage;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.query.HolderQuery;
+import io.fencegate.client.query.ListQuery;
 import io.fencegate.client.relay.ProxyStatus;
+import io.fencegate.client.semaphore.ClaimsQuery;
 import io.fencegate.client.semaphore.FreeSlots;
 import io.fencegate.client.semaphore.FreeSlotsQuery;
 import io.fencegate.client.semaphore.SemaphoreNames;
@@ -284,14 +286,16 @@ final class ClientCaller implements Caller {
     @Override
     public void list(
             final String prefix, final String after, final int count, final Result<List<ResourceInfo>> result) {
-        if (!prefix.isEmpty() && !ResourceName.isValid(prefix)) {
-            result.onFailure(Failures.badName("prefix"));
-        } else if (!after.isEmpty() && !ResourceName.isValid(after)) {
-            result.onFailure(Failures.badName("name to continue after"));
-        } else if (count < 1 || count > ListCall.COUNT_MAX) {
-            result.onFailure(Failures.malformed("The count must be 1 to " + ListCall.COUNT_MAX + ": count=" + count));
-        } else {
+        if (checkPage(prefix, after, count, result)) {
             scope.track(new ListCall(scope, prefix, after, count, result));
+        }
+    }
+
+    @Override
+    public void leases(
+            final String prefix, final String after, final int count, final Result<List<InspectedLease>> result) {
+        if (checkPage(prefix, after, count, result)) {
+            scope.track(LeaseCommands.query(scope, new ListQuery(prefix, after, count), result));
         }
     }
 
@@ -314,18 +318,42 @@ final class ClientCaller implements Caller {
 
     @Override
     public void freeSlots(final String name, final int permits, final long blockMs, final Result<FreeSlots> result) {
-        if (!ResourceName.isValid(name) || !ResourceName.isValid(SemaphoreNames.settingsOf(name))) {
-            result.onFailure(Failures.badName("name"));
-        } else if (blockMs == 0) {
-            scope.track(LeaseCommands.query(scope, new FreeSlotsQuery(new SemaphoreNames(name, permits)), result));
-        } else {
-            scope.track(new FreeSlotsCall(scope, new SemaphoreNames(name, permits), blockMs, result));
+        if (checkSemaphore(name, result)) {
+            final SemaphoreNames names = new SemaphoreNames(name, permits);
+            scope.track(
+                    blockMs == 0
+                            ? LeaseCommands.query(scope, new FreeSlotsQuery(names), result)
+                            : new FreeSlotsCall(scope, names, blockMs, result));
+        }
+    }
+
+    @Override
+    public void claims(final String name, final Result<List<Integer>> result) {
+        if (checkSemaphore(name, result)) {
+            scope.track(LeaseCommands.query(scope, new ClaimsQuery(name), result));
         }
     }
 
     @Override
     public void label(final String label) {
         scope.label = label;
+    }
+
+    private boolean checkSemaphore(final String name, final Result<?> result) {
+        return checkName(name, result) && checkName(SemaphoreNames.settingsOf(name), result);
+    }
+
+    private static boolean checkPage(final String prefix, final String after, final int count, final Result<?> result) {
+        if (!prefix.isEmpty() && !ResourceName.isValid(prefix)) {
+            result.onFailure(Failures.badName("prefix"));
+        } else if (!after.isEmpty() && !ResourceName.isValid(after)) {
+            result.onFailure(Failures.badName("name to continue after"));
+        } else if (count < 1 || count > ListCall.COUNT_MAX) {
+            result.onFailure(Failures.malformed("The count must be 1 to " + ListCall.COUNT_MAX + ": count=" + count));
+        } else {
+            return true;
+        }
+        return false;
     }
 
     private Leases leases() {

@@ -358,7 +358,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     @Override
     public int doBackgroundWork(final long nowNs) {
         counters.set(SequencerCounter.LEASES, table.leases());
-        counters.set(SequencerCounter.WAITERS, table.waiters());
+        counters.set(SequencerCounter.WAITERS, table.waiters() + table.firstWaiters());
         counters.set(SequencerCounter.CLIENTS, table.clientsCounted());
         counters.set(SequencerCounter.WATCHES, table.watches());
         counters.set(SequencerCounter.LEASE_EVENTS, table.revision());

@@ -31,8 +31,8 @@ public final class PartitionModel {
         this.index = index;
         resources = names("order-").limit(RESOURCES).map(ResourceModel::new).toList();
         semaphore = names("workers-")
-                .filter(name -> Stream.concat(slotNames(name), Stream.of(name + "/queue", name + "/permits"))
-                        .allMatch(this::isOwn))
+                .filter(name ->
+                        Stream.concat(slotNames(name), auxiliaryNames(name)).allMatch(this::isOwn))
                 .findFirst()
                 .orElseThrow();
         slots = slotNames(semaphore).map(ResourceModel::new).toList();
@@ -51,6 +51,13 @@ public final class PartitionModel {
 
     private boolean isOwn(final String name) {
         return Partition.indexOf(name, COUNT) == index;
+    }
+
+    /** A slot has a second claim while its previous holder still has the first. */
+    private static Stream<String> auxiliaryNames(final String semaphore) {
+        return Stream.concat(
+                Stream.of(semaphore + "/queue", semaphore + "/permits"),
+                IntStream.range(0, 2 * PERMITS).mapToObj(index -> semaphore + "/~" + PERMITS + "." + index));
     }
 
     private static Stream<String> slotNames(final String semaphore) {

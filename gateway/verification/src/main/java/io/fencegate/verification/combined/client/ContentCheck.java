@@ -243,7 +243,6 @@ public final class ContentCheck {
                         range.positionFirst,
                         range.positionLast);
             }
-            records.remove(model.semaphore() + "/permits"); // The library writes it.
             if (!records.isEmpty()) {
                 throw Checks.violation("the journal " + journal + " has records of other names: " + records.keySet());
             }

@@ -211,7 +211,7 @@ public final class CommandTenure extends LeaseTenure {
 
     @Override
     boolean isReleaseHeldBack(final long nowNs) {
-        return holdCount() > 0;
+        return holdCount() > 0 && !waiter.request.isAuxiliary();
     }
 
     @Override

@@ -20,7 +20,11 @@ public final class LockRequest {
         /** A renewed lease for one write, which goes with the open. The application never sees the lock. */
         SINGLE_WRITE,
         /** A plain lease that only its holder's unlock releases. */
-        JOB
+        JOB,
+        /** A renewed lease for a semaphore's slot. The semaphore reports the acquire to observers. */
+        SLOT,
+        /** A renewed lease that a semaphore takes for itself. Neither the application nor observers see it. */
+        AUXILIARY
     }
 
     private final String name;
@@ -46,6 +50,14 @@ public final class LockRequest {
         this.name = name;
         this.ttl = ttl;
         this.isReentrant = isReentrant;
+    }
+
+    public static LockRequest slot(final String name, final Duration ttl) {
+        return new LockRequest(name, ttl, false, 0, Kind.SLOT);
+    }
+
+    public static LockRequest auxiliary(final String name, final Duration ttl) {
+        return new LockRequest(name, ttl, false, 0, Kind.AUXILIARY);
     }
 
     /** Returns a copy whose leases last at least this long from their grant. */
@@ -110,7 +122,15 @@ public final class LockRequest {
     }
 
     public boolean isRenewed() {
-        return kind == Kind.RENEWED || kind == Kind.SINGLE_WRITE;
+        return kind != Kind.PLAIN && kind != Kind.JOB;
+    }
+
+    public boolean isAuxiliary() {
+        return kind == Kind.AUXILIARY;
+    }
+
+    boolean isAcquireObserved() {
+        return kind != Kind.SLOT && kind != Kind.AUXILIARY;
     }
 
     public boolean isSingleWrite() {

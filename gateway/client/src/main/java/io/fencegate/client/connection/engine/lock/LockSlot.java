@@ -9,6 +9,7 @@ import io.fencegate.client.link.Server;
 import io.fencegate.client.session.WakeupScheduler;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The queue of one connection's threads for one name. Guarded by the loop's mutex.
@@ -86,6 +87,10 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     }
 
     void add(final Waiter waiter) {
+        if (waiter.isUnlimited && waiter.owner() == null && ownedBy(waiter.caller) != null && !tenure.isLossSeen()) {
+            throw new IllegalStateException("This thread holds the lock " + name
+                    + ", so the call would wait for itself. Use the HeldLock, or unlock it first.");
+        }
         waiter.slot = this;
         run();
         if (waiter.owner() != null && ownedBy(waiter.owner()) != null) {
@@ -217,8 +222,16 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         return predecessor;
     }
 
-    boolean isHeld() {
-        return isOwned() && !tenure.isLost() || isOnlyRetained();
+    boolean isHeldByApplication() {
+        return (isOwned() && !tenure.isLost() || isOnlyRetained()) && !tenure.waiter.request.isAuxiliary();
+    }
+
+    /** Counts the waiters from before a time, up to a limit. */
+    int waitersBefore(final long timeNs, final int limit) {
+        return (int) Stream.concat(Stream.ofNullable(firstWaiter()), others == null ? Stream.empty() : others.stream())
+                .limit(limit)
+                .takeWhile(waiter -> waiter.createdNs - timeNs < 0)
+                .count();
     }
 
     Tenure ownedBy(final Thread thread) {

@@ -268,7 +268,19 @@ public final class LockTable implements Task, LoopLocks {
     }
 
     private void report(final Waiter waiter, final boolean isAcquired, final boolean hasFailed) {
-        loop.observers().onAcquire(waiter.request.name(), isAcquired, hasFailed, waiter.createdNs);
+        if (waiter.request.isAcquireObserved()) {
+            report(waiter.request.name(), isAcquired, hasFailed, waiter.createdNs);
+        }
+    }
+
+    /** Reports the end of an acquire to the observers. */
+    public void report(final String name, final boolean isAcquired, final boolean hasFailed, final long calledNs) {
+        loop.observers().onAcquire(name, isAcquired, hasFailed, calledNs);
+    }
+
+    /** Counts this connection's requests for a name that have waited since before a time, up to a limit. */
+    public int waitersBefore(final String name, final long timeNs, final int limit) {
+        return loop.locked(() -> slots.containsKey(name) ? slots.get(name).waitersBefore(timeNs, limit) : 0);
     }
 
     /** Returns the calling thread's tenure, even if it is lost, or null. */
@@ -331,8 +343,8 @@ public final class LockTable implements Task, LoopLocks {
 
     /** Returns the number of locks that are held and not known to be lost. */
     public int heldCount() {
-        return loop.locked(
-                () -> (int) slots.values().stream().filter(LockSlot::isHeld).count());
+        return loop.locked(() -> (int)
+                slots.values().stream().filter(LockSlot::isHeldByApplication).count());
     }
 
     /** Returns the number of names that use memory. */
@@ -347,6 +359,7 @@ public final class LockTable implements Task, LoopLocks {
 
     private Waiter enqueue(final LockRequest request, final long waitNs) {
         final Waiter waiter = new Waiter(request, waitNs > 0, Thread.currentThread());
+        waiter.isUnlimited = waitNs == Long.MAX_VALUE;
         waiter.isInSeries = backgroundRelease.isInSeries(waiter.createdNs);
         try {
             loop.locked(this, waiter, LockTable::addToSlot);

@@ -29,12 +29,6 @@ final class SingleWrite<T> {
 
     T run(final LockRequest request) throws InterruptedException {
         loop.checkGateway();
-        final Tenure own = locks.ofCurrentThread(request.name());
-        // A lock whose holder has seen its loss needs no unlock.
-        if (own != null && !loop.locked(own, Tenure::isLossSeen)) {
-            throw new IllegalStateException("This thread holds the lock " + request.name()
-                    + ", so the call would wait for itself. Write through the HeldLock, or unlock it first.");
-        }
         final LockRequest single = request.forSingleWrite();
         try {
             return attempt(single);

@@ -693,7 +693,8 @@ public abstract class Tenure {
             lossListeners.remove();
         }
         notifyEnded();
-        final boolean isNotable = lossReason != LossReason.CLOSED && !waiter.request.isSingleWrite();
+        final boolean isNotable =
+                lossReason != LossReason.CLOSED && !waiter.request.isSingleWrite() && !waiter.request.isAuxiliary();
         if (isNotable) {
             loop.log()
                     .post(

@@ -37,6 +37,9 @@ public final class Waiter extends CompletableFuture<Tenure> {
     /** See {@link BackgroundRelease#isInSeries}. It is set before the request is queued. */
     boolean isInSeries;
 
+    /** Whether its caller blocks without a time limit. It is set before the request is queued. */
+    boolean isUnlimited;
+
     /** Ends the wait or the grace period of an asynchronous request. */
     Timers.Timer timer;
 

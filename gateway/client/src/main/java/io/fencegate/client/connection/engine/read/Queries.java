@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Reads records and describes leases for any thread, without blocking the loop. */
@@ -120,20 +119,11 @@ public final class Queries {
         return task::close;
     }
 
-    /** Runs an action on a background thread, or at once if none can be started. The result waits for its end. */
-    public Runnable start(final Runnable action) {
-        final CompletableFuture<Void> done = new CompletableFuture<>();
-        final Runnable task = () -> {
-            try {
-                action.run();
-            } finally {
-                done.complete(null);
-            }
-        };
-        if (!loop.callbacks().tryExecute(task)) {
-            task.run();
+    /** Runs an action on a background thread, or at once if none can be started. */
+    public void start(final Runnable action) {
+        if (!loop.callbacks().tryExecute(action)) {
+            action.run();
         }
-        return done::join;
     }
 
     /** Raises a resource's fence to a grant's token, unless it is higher already or there is no gateway. */
