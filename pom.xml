@@ -570,6 +570,62 @@
                         </systemPropertyVariables>
                     </configuration>
                 </plugin>
+                <plugin>
+                    <!-- The public API, for the profile api-docs and the distribution. -->
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-javadoc-plugin</artifactId>
+                    <version>${maven-javadoc-plugin.version}</version>
+                    <configuration>
+                        <doclint>all,-missing</doclint>
+                        <failOnWarnings>true</failOnWarnings>
+                        <quiet>true</quiet>
+                        <detectOfflineLinks>false</detectOfflineLinks>
+                        <sourceFileIncludes>
+                            <include>io/fencegate/client/*.java</include>
+                            <include>io/fencegate/client/connection/*.java</include>
+                            <include>io/fencegate/client/error/*.java</include>
+                            <include>io/fencegate/client/lease/*.java</include>
+                            <include>io/fencegate/client/log/*.java</include>
+                            <include>io/fencegate/client/login/*.java</include>
+                            <include>io/fencegate/client/replay/*.java</include>
+                            <include>io/fencegate/core/grant/*.java</include>
+                            <include>io/fencegate/journal/JournalMark.java</include>
+                            <include>io/fencegate/journal/JournalReader.java</include>
+                            <include>io/fencegate/journal/JournalTrimmedException.java</include>
+                            <include>io/fencegate/journal/Replay.java</include>
+                            <include>io/fencegate/testkit/*.java</include>
+                            <include>io/fencegate/zookeeper/*.java</include>
+                            <include>io/fencegate/etcd/*.java</include>
+                            <include>io/fencegate/micrometer/*.java</include>
+                            <include>io/fencegate/shedlock/*.java</include>
+                            <include>io/fencegate/jdbc/*.java</include>
+                            <include>io/fencegate/spring/*.java</include>
+                            <include>io/fencegate/spring/test/*.java</include>
+                            <include>io/fencegate/client/external/*.java</include>
+                            <include>io/fencegate/client/file/*.java</include>
+                            <include>io/fencegate/client/session/CallTimes.java</include>
+                            <include>io/fencegate/client/session/keys/KeyChange.java</include>
+                            <include>io/fencegate/client/session/keys/LiveKeys.java</include>
+                            <include>io/fencegate/client/session/lease/HeldLease.java</include>
+                            <include>io/fencegate/client/session/lease/LeaseEvent.java</include>
+                            <include>io/fencegate/client/session/lease/LeaseLoss.java</include>
+                            <include>io/fencegate/client/session/lease/LeaseState.java</include>
+                            <include>io/fencegate/client/session/lease/SequencerLimits.java</include>
+                            <include>io/fencegate/client/session/writer/Opened.java</include>
+                            <include>io/fencegate/client/session/writer/StopReason.java</include>
+                            <include>io/fencegate/client/session/writer/WriterState.java</include>
+                            <include>io/fencegate/core/access/AccessRule.java</include>
+                            <include>io/fencegate/core/access/Principal.java</include>
+                            <include>io/fencegate/core/access/Right.java</include>
+                            <include>io/fencegate/core/login/LoginRefusal.java</include>
+                            <include>io/fencegate/journal/recovery/Cut.java</include>
+                            <include>io/fencegate/journal/recovery/JournalCorruptException.java</include>
+                            <include>io/fencegate/journal/recovery/JournalForeignException.java</include>
+                            <include>io/fencegate/journal/recovery/RecordHandler.java</include>
+                            <include>io/fencegate/journal/recovery/RecordView.java</include>
+                        </sourceFileIncludes>
+                    </configuration>
+                </plugin>
             </plugins>
         </pluginManagement>
         <plugins>
@@ -768,57 +824,6 @@
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-javadoc-plugin</artifactId>
-                        <version>${maven-javadoc-plugin.version}</version>
-                        <configuration>
-                            <doclint>all,-missing</doclint>
-                            <failOnWarnings>true</failOnWarnings>
-                            <quiet>true</quiet>
-                            <detectOfflineLinks>false</detectOfflineLinks>
-                            <sourceFileIncludes>
-                                <include>io/fencegate/client/*.java</include>
-                                <include>io/fencegate/client/connection/*.java</include>
-                                <include>io/fencegate/client/error/*.java</include>
-                                <include>io/fencegate/client/lease/*.java</include>
-                                <include>io/fencegate/client/log/*.java</include>
-                                <include>io/fencegate/client/login/*.java</include>
-                                <include>io/fencegate/client/replay/*.java</include>
-                                <include>io/fencegate/core/grant/*.java</include>
-                                <include>io/fencegate/journal/JournalMark.java</include>
-                                <include>io/fencegate/journal/JournalReader.java</include>
-                                <include>io/fencegate/journal/JournalTrimmedException.java</include>
-                                <include>io/fencegate/journal/Replay.java</include>
-                                <include>io/fencegate/testkit/*.java</include>
-                                <include>io/fencegate/zookeeper/*.java</include>
-                                <include>io/fencegate/etcd/*.java</include>
-                                <include>io/fencegate/micrometer/*.java</include>
-                                <include>io/fencegate/shedlock/*.java</include>
-                                <include>io/fencegate/jdbc/*.java</include>
-                                <include>io/fencegate/spring/*.java</include>
-                                <include>io/fencegate/spring/test/*.java</include>
-                                <include>io/fencegate/client/external/*.java</include>
-                                <include>io/fencegate/client/file/*.java</include>
-                                <include>io/fencegate/client/session/CallTimes.java</include>
-                                <include>io/fencegate/client/session/keys/KeyChange.java</include>
-                                <include>io/fencegate/client/session/keys/LiveKeys.java</include>
-                                <include>io/fencegate/client/session/lease/HeldLease.java</include>
-                                <include>io/fencegate/client/session/lease/LeaseEvent.java</include>
-                                <include>io/fencegate/client/session/lease/LeaseLoss.java</include>
-                                <include>io/fencegate/client/session/lease/LeaseState.java</include>
-                                <include>io/fencegate/client/session/lease/SequencerLimits.java</include>
-                                <include>io/fencegate/client/session/writer/Opened.java</include>
-                                <include>io/fencegate/client/session/writer/StopReason.java</include>
-                                <include>io/fencegate/client/session/writer/WriterState.java</include>
-                                <include>io/fencegate/core/access/AccessRule.java</include>
-                                <include>io/fencegate/core/access/Principal.java</include>
-                                <include>io/fencegate/core/access/Right.java</include>
-                                <include>io/fencegate/core/login/LoginRefusal.java</include>
-                                <include>io/fencegate/journal/recovery/Cut.java</include>
-                                <include>io/fencegate/journal/recovery/JournalCorruptException.java</include>
-                                <include>io/fencegate/journal/recovery/JournalForeignException.java</include>
-                                <include>io/fencegate/journal/recovery/RecordHandler.java</include>
-                                <include>io/fencegate/journal/recovery/RecordView.java</include>
-                            </sourceFileIncludes>
-                        </configuration>
                         <executions>
                             <execution>
                                 <goals>

@@ -260,6 +260,34 @@
                 </executions>
             </plugin>
             <plugin>
+                <!-- The public API of the libraries in the distribution. -->
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-javadoc-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>distribution</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>javadoc-no-fork</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${distribution.skip}</skip>
+                            <legacyMode>true</legacyMode>
+                            <sourcepath>${root.directory}/gateway/client/src/main/java:${root.directory}/gateway/core/src/main/java:${root.directory}/journal/src/main/java</sourcepath>
+                            <outputDirectory>${project.build.directory}/distribution</outputDirectory>
+                            <doctitle>Fencegate ${project.version}</doctitle>
+                            <windowtitle>Fencegate ${project.version}</windowtitle>
+                            <additionalOptions>
+                                <additionalOption>--no-fonts</additionalOption>
+                            </additionalOptions>
+                            <additionalJOptions>
+                                <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                            </additionalJOptions>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-assembly-plugin</artifactId>
                 <executions>

@@ -54,6 +54,12 @@
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>
         </fileSet>
+        <fileSet>
+            <directory>${project.build.directory}/distribution/apidocs</directory>
+            <outputDirectory>javadoc</outputDirectory>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
         <!-- The bill of materials, which an offline build does not generate. -->
         <fileSet>
             <directory>${project.build.directory}/distribution</directory>
