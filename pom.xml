@@ -589,6 +589,7 @@
                             <include>io/fencegate/client/login/*.java</include>
                             <include>io/fencegate/client/replay/*.java</include>
                             <include>io/fencegate/core/grant/*.java</include>
+                            <include>io/fencegate/journal/AcceptedWrite*.java</include>
                             <include>io/fencegate/journal/JournalMark.java</include>
                             <include>io/fencegate/journal/JournalReader.java</include>
                             <include>io/fencegate/journal/JournalTrimmedException.java</include>

@@ -145,6 +145,8 @@ public final class Gateway implements AutoCloseable {
                         sealer.hasKey() || config.scope().issuer().isExternal(),
                         this::startEventLoop)
                 .mayExceedLimits(limits.isAutomatic());
+        // Opening a journal stores its floor, which must not happen to that of another partition.
+        PartitionFile.check(config.journal().directory(), config.scope().partition());
         journal = Journal.open(config.journal().withSyncs(config.durability() == Durability.DISK), floor, recovery);
         fences.raiseFloor(journal.recovered().floor());
         // The stored floor will not do, because power loss raises that too.

@@ -26,20 +26,36 @@ public final class PartitionFile {
      * @throws UncheckedIOException if the file cannot be read or written
      */
     public static void claim(final Path directory, final Partition partition, final boolean hasFences) {
+        check(directory, partition);
         final Path file = directory.resolve(NAME);
+        if (Files.exists(file) || partition.equals(Partition.WHOLE)) {
+            return;
+        }
+        if (hasFences) {
+            throw ScopeMismatchException.of(Partition.WHOLE, partition, directory.toString());
+        }
         try {
-            final boolean exists = Files.exists(file);
-            final Partition stored = exists ? read(file) : Partition.WHOLE;
-            if (stored.equals(partition)) {
-                return;
-            }
-            if (exists || hasFences) {
-                throw ScopeMismatchException.of(stored, partition, directory.toString());
-            }
             SyncedFile.replace(file, partition + "\n");
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot use the partition file: file=" + file, e);
+            throw unusable(file, e);
         }
+    }
+
+    /** Like {@link #claim}, but changes nothing, and accepts any directory that records no partition. */
+    public static void check(final Path directory, final Partition partition) {
+        final Path file = directory.resolve(NAME);
+        try {
+            final Partition stored = Files.exists(file) ? read(file) : partition;
+            if (!stored.equals(partition)) {
+                throw ScopeMismatchException.of(stored, partition, directory.toString());
+            }
+        } catch (final IOException e) {
+            throw unusable(file, e);
+        }
+    }
+
+    private static UncheckedIOException unusable(final Path file, final IOException cause) {
+        return new UncheckedIOException("cannot use the partition file: file=" + file, cause);
     }
 
     private static Partition read(final Path file) throws IOException {

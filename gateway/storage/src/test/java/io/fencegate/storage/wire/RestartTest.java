@@ -13,11 +13,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Subscription;
 import io.fencegate.codecs.wire.HelloEncoder;
+import io.fencegate.core.fence.GatewayScope;
+import io.fencegate.core.fence.IssuerRule;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.FloorMissingException;
+import io.fencegate.journal.JournalIdentity;
 import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.recovery.RecordView;
@@ -25,6 +29,7 @@ import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.eventloop.GatewayCounter;
 import io.fencegate.storage.recovery.FenceLimitsException;
+import io.fencegate.storage.recovery.ScopeMismatchException;
 import io.fencegate.storage.recovery.SealKeyMissingException;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
@@ -57,6 +62,17 @@ class RestartTest {
     @AfterEach
     void stop() {
         fixture.close();
+    }
+
+    @Test
+    void theJournalOfAnotherPartitionIsRefusedBeforeItGetsAFloor() {
+        fixture.scope = new GatewayScope(IssuerRule.SEQUENCER, new Partition(0, 2));
+        fixture.launch().closeGateway();
+
+        fixture.scope = new GatewayScope(IssuerRule.SEQUENCER, new Partition(1, 2));
+        assertThrows(ScopeMismatchException.class, () -> fixture.launch(new Floor(T3)));
+
+        assertEquals(0, JournalIdentity.storedFloor(fixture.journal()));
     }
 
     @Test
