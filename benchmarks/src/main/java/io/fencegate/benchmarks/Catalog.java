@@ -10,6 +10,7 @@ import io.fencegate.benchmarks.latency.SessionsBenchmark;
 import io.fencegate.benchmarks.latency.TailBenchmark;
 import io.fencegate.benchmarks.logs.CatchUpBenchmark;
 import io.fencegate.benchmarks.logs.DiskUseBenchmark;
+import io.fencegate.benchmarks.logs.FeedBenchmark;
 import io.fencegate.benchmarks.logs.FirstTakeOverBenchmark;
 import io.fencegate.benchmarks.logs.FollowBenchmark;
 import io.fencegate.benchmarks.logs.FollowedWriterBenchmark;
@@ -154,6 +155,10 @@ final class Catalog {
                         "logs-writer",
                         "a writer beside 1,000 followers of other resources, against alone",
                         new FollowedWriterBenchmark()),
+                new NamedBenchmark(
+                        "logs-feed",
+                        "a pipelining writer beside a feed of its records, against alone, on one host and on three",
+                        new FeedBenchmark()),
                 new NamedBenchmark(
                         "logs-standby",
                         "a standby's take-over with 10 million records of history, against 10",

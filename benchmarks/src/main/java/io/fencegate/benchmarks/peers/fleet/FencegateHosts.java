@@ -146,7 +146,8 @@ public final class FencegateHosts implements FleetCluster {
         return command;
     }
 
-    private String udpUrl() {
+    /** Returns the connection string of a client that talks to the hosts directly. */
+    public String udpUrl() {
         return "fencegate://" + ServerGroup.loopback(ports, 0) + "?gateway=auto&credentials=" + encode(login);
     }
 
