@@ -11,6 +11,8 @@ export interface FeedRecord {
   /** The gateway's time, in nanoseconds since the Unix epoch. */
   timeNs: bigint;
   principal: string;
+  /** False if the principal is empty because the journal does not have it. */
+  isSenderKnown: boolean;
   position: number;
   isLastOfBatch: boolean;
   payload: Buffer;
@@ -40,6 +42,7 @@ type Entry = [
   position: number,
   isLast: number,
   payload: Buffer,
+  isKnown: number,
 ];
 export type FeedReply = [bookmark: Buffer, isAtEnd: number, entries: Entry[]];
 
@@ -63,7 +66,8 @@ export async function* feedPages(
   }
 }
 
-function recordOf([kind, name, offset, token, timeNs, principal, position, isLast, payload]: Entry): FeedRecord {
+function recordOf(entry: Entry): FeedRecord {
+  const [kind, name, offset, token, timeNs, principal, position, isLast, payload, isKnown] = entry;
   return {
     kind: kind.toString() as FeedRecord["kind"],
     name: name.toString(),
@@ -71,6 +75,7 @@ function recordOf([kind, name, offset, token, timeNs, principal, position, isLas
     token: BigInt(token.toString()),
     timeNs: BigInt(timeNs.toString()),
     principal: principal.toString(),
+    isSenderKnown: isKnown === 1,
     position,
     isLastOfBatch: isLast === 1,
     payload,

@@ -16,6 +16,10 @@ public class JournalReplay {
     private static void print(AcceptedWrite write) {
         System.out.printf(
                 "%s token=%d sequence=%d length=%d principal=%s%n",
-                write.resource(), write.token(), write.sequence(), write.payload().length, write.principal());
+                write.resource(),
+                write.token(),
+                write.sequence(),
+                write.payload().length,
+                write.isSenderKnown() ? write.principal() : "(unknown)");
     }
 }

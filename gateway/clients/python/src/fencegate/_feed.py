@@ -11,7 +11,10 @@ from ._tasks import Operation
 
 @dataclass(frozen=True)
 class FeedRecord:
-    """A record of a feed. A deletion has the offset -1. `time_ns` is the gateway's, since the Unix epoch."""
+    """A record of a feed. A deletion has the offset -1. `time_ns` is the gateway's, since the Unix epoch.
+
+    `is_sender_known` is false if the principal is empty because the journal does not have it.
+    """
 
     kind: Literal["write", "deletion", "snapshot"]
     name: str
@@ -19,6 +22,7 @@ class FeedRecord:
     token: int
     time_ns: int
     principal: str
+    is_sender_known: bool
     position: int
     is_last_of_batch: bool
     payload: bytes
@@ -57,7 +61,7 @@ class FeedCursor:
 
 
 def _record(entry: list[Any]) -> FeedRecord:
-    kind, name, offset, token, time_ns, principal, position, is_last, payload = entry
+    kind, name, offset, token, time_ns, principal, position, is_last, payload, is_known = entry
     return FeedRecord(
         kind.decode(),
         name.decode(),
@@ -65,6 +69,7 @@ def _record(entry: list[Any]) -> FeedRecord:
         int(token),
         int(time_ns),
         principal.decode(),
+        bool(is_known),
         position,
         bool(is_last),
         payload,

@@ -12,8 +12,8 @@ import java.time.Instant;
  * @param offset its offset in the resource, or -1 for a deletion
  * @param token its fencing token
  * @param sequence its number under that token, from 1
- * @param label the name that the sender chose, which is not verified; empty if it sent none
- * @param principal the sender's login; empty without one, and if release 0.5.0 or earlier has removed its record
+ * @param label the name that the sender chose, which is not verified; empty if it sent none, and null like the principal
+ * @param principal the sender's login; empty without one, and null unless {@link #isSenderKnown()}
  * @param batchIndex its number in its atomic batch, from 0
  * @param batchCount the size of that batch; 1 for a single write
  * @param flags such as {@link RecordView#FLAG_CHUNK}; 0 for an ordinary write
@@ -32,6 +32,11 @@ public record AcceptedWrite(
         int batchCount,
         int flags,
         byte[] payload) {
+    /** {@return false if the record of the sender is damaged, or release 0.5.0 or earlier has removed it} */
+    public boolean isSenderKnown() {
+        return principal != null;
+    }
+
     /** {@return whether this write deleted its resource} */
     public boolean isDeletion() {
         return offset < 0;

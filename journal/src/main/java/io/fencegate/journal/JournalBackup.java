@@ -43,6 +43,7 @@ public final class JournalBackup {
     private static final int ATTEMPTS_MAX = 5;
     private static final int RULES_LOOKBACK_MAX = 32;
     private static final int MIB_SHIFT = 20;
+    private static final int POLL_LIMIT = 4096;
     private static final Pattern CONTENT =
             Pattern.compile("(checkpoint|trimmed)-\\d+|fence-\\d+\\.log|gen-\\d+/seg-\\d+/.*\\.cq4|"
                     + KeptDirectory.PATHS + "|" + ChainFiles.NAMES);
@@ -157,16 +158,31 @@ public final class JournalBackup {
      * @throws JournalCorruptException if the backup is incomplete or damaged
      */
     public static void checkManifest(final Path journal) throws IOException {
+        checkManifest(journal, false);
+    }
+
+    /**
+     * Like {@link #checkManifest(Path)}, but it can leave the segments to their reader, which verifies each record.
+     *
+     * @param journal a journal's directory
+     * @param skipsSegments whether to check only the segments' lengths, and that the last record is intact
+     * @throws IOException if reading fails
+     * @throws JournalCorruptException if the backup is incomplete or damaged
+     */
+    public static void checkManifest(final Path journal, final boolean skipsSegments) throws IOException {
         if (!isBackup(journal)) {
             return;
         }
         final Path real = journal.toRealPath();
-        final Map<String, Manifest.Content> listed =
-                Manifest.read(real.getParent()).files();
+        final Manifest manifest = Manifest.read(real.getParent());
+        final Map<String, Manifest.Content> listed = manifest.files();
         final FileCopy reader = new FileCopy(bytes -> {});
         for (final Map.Entry<String, Manifest.Content> file : listed.entrySet()) {
             final Path path = journal.resolve(file.getKey());
-            if (!Files.isRegularFile(path) || !reader.checksum(path).equals(file.getValue())) {
+            final boolean isSkipped = skipsSegments && file.getKey().startsWith("gen-");
+            if (!Files.isRegularFile(path)
+                    || Files.size(path) != file.getValue().length()
+                    || !isSkipped && !reader.checksum(path).equals(file.getValue())) {
                 throw new JournalCorruptException(
                         path.toString(), 0, "this file of the backup is missing, or differs from the manifest");
             }
@@ -179,6 +195,26 @@ public final class JournalBackup {
                         throw new JournalCorruptException(
                                 journal.resolve(name).toString(), 0, "this file is not in the backup's manifest");
                     });
+        }
+        if (skipsSegments) {
+            checkEnd(journal, manifest.position());
+        }
+    }
+
+    /** A reader takes damage after the synced position for the journal's end, which the manifest knows better. */
+    private static void checkEnd(final Path journal, final long positionLast) {
+        try (JournalReader reader = Replay.of(journal)
+                .positions(positionLast, positionLast)
+                .nameless()
+                .open()) {
+            int polled;
+            do {
+                polled = reader.poll(_ -> {}, POLL_LIMIT);
+            } while (polled > 0);
+            if (reader.position() < positionLast) {
+                throw new JournalCorruptException(
+                        reader.file(), reader.position() + 1, "the backup's records end before its manifest's");
+            }
         }
     }
 
@@ -198,7 +234,8 @@ public final class JournalBackup {
                 Replay.of(journal).positions(position, position).nameless().open()) {
             int polled;
             do {
-                polled = reader.poll(record -> isFound.set(logical.of(record).fingerprint() == fingerprint), 4096);
+                polled =
+                        reader.poll(record -> isFound.set(logical.of(record).fingerprint() == fingerprint), POLL_LIMIT);
             } while (polled > 0);
             return isFound.get() || position < reader.positionFirst();
         } catch (final JournalTrimmedException | JournalCorruptException | JournalForeignException changing) {
@@ -327,6 +364,7 @@ public final class JournalBackup {
         verify(journal, end.position(), source);
         final Optional<ChainCheckpoint> chain = new JournalChain(journal, journalId).extend(end.position(), _ -> true);
         files.update(new ChainFiles(journal).nodes());
+        TimeSearch.index(journal, previous.map(Backups::journalOf));
         final Manifest manifest = new Manifest(journalId, end.position(), files.files(), rules, timeMs, cluster, chain);
         manifest.write(staging);
         FileCopy.syncDirectories(staging);

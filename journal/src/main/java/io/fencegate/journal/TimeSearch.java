@@ -5,6 +5,9 @@ import io.fencegate.journal.index.segment.SegmentCatalog;
 import io.fencegate.journal.recovery.Checkpoint;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordHandler;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -38,10 +41,7 @@ public final class TimeSearch {
      */
     public static Optional<Positions> find(
             final Path directory, final long sinceNs, final long untilNs, final LongConsumer onPosition) {
-        try (JournalReader tail = Replay.of(directory)
-                        .positions(Long.MAX_VALUE, Long.MAX_VALUE)
-                        .nameless()
-                        .open();
+        try (JournalReader tail = openTail(directory);
                 SegmentCatalog catalog = SegmentCatalog.readOnly(tail.directory(), tail.journalId())) {
             final Checkpoint sealedEnd = tail.start();
             long first = sealedEnd.position() + 1;
@@ -59,6 +59,36 @@ public final class TimeSearch {
             }
             return last == 0 ? Optional.empty() : Optional.of(new Positions(first, last));
         }
+    }
+
+    /**
+     * Gives a new backup the indexes that a search needs.
+     *
+     * @param previous the journal of the backup before it, whose indexes are reused where they still fit
+     */
+    static void index(final Path backup, final Optional<Path> previous) throws IOException {
+        final Path earlier = previous.orElse(backup).resolve(SegmentCatalog.OPENS);
+        if (Files.isDirectory(earlier)) {
+            final Path copies = Files.createDirectory(backup.resolve(SegmentCatalog.OPENS));
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(earlier, Files::isRegularFile)) {
+                for (final Path file : files) {
+                    Files.copy(file, copies.resolve(file.getFileName()));
+                }
+            }
+        }
+        try (JournalReader tail = openTail(backup);
+                SegmentCatalog catalog = SegmentCatalog.readOnly(tail.directory(), tail.journalId())) {
+            catalog.load(tail.start(), tail.positionFirst() - 1);
+            catalog.storeOpens();
+        }
+    }
+
+    /** Opens a reader that starts where the sealed segments end. */
+    private static JournalReader openTail(final Path directory) {
+        return Replay.of(directory)
+                .positions(Long.MAX_VALUE, Long.MAX_VALUE)
+                .nameless()
+                .open();
     }
 
     /** Returns whether a record from a position on may be as early as a time. */

@@ -125,9 +125,10 @@ class SendersTest implements IndexListener {
         resources.get(0).write(1, 1).reopen().write(1, 1);
 
         final List<String> principals = new ArrayList<>();
-        AcceptedWrites.readStored(directory, write -> principals.add(write.principal()));
+        AcceptedWrites.readStored(directory, write -> principals.add(write.isSenderKnown() + " " + write.principal()));
         assertEquals(
-                List.of("", "login-" + sessions), principals.stream().distinct().toList());
+                List.of("false null", "true login-" + sessions),
+                principals.stream().distinct().toList());
     }
 
     @Test

@@ -29,6 +29,9 @@ public final class FeedRecords extends PackedList {
     /** The entry is no record. It has the name and principal of one that leaves no room for them in a message. */
     public static final int WRITER_ONLY = 16;
 
+    /** The record's principal is empty because the journal does not have it. */
+    public static final int SENDER_UNKNOWN = 32;
+
     private static final int POSITION = 0;
     private static final int OFFSET = 8;
     private static final int TOKEN = 16;

@@ -9,6 +9,7 @@ import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalRole;
 import io.fencegate.journal.disk.JournalDirectory;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,6 +131,41 @@ class AuditGapsTest {
         final InProcess later = audit(directory.resolve("backups"), 1, "--since 2021-01-01 --until 2022-01-01");
         assertTrue(later.out().contains("NOT_REACHED"), later.out());
         audit(directory.resolve("backups"), 0, "--until 2019-01-01");
+    }
+
+    @Test
+    void anAnswerNamesWhatTheJournalCannotShow() {
+        assertTrue(audit(0, "--incidents --json").err().contains("only in each server's log"));
+
+        final String against = "--against " + audit(0, "--hash").out().strip().substring("hash=".length());
+        assertTrue(audit(0, against + " --json").out().contains("\"notChecked\":[]"));
+        final long positionFirst = retain();
+        assertTrue(audit(0, against).out().contains("senders that come from before position " + positionFirst));
+        assertTrue(audit(0, against + " --json").out().contains("\"notChecked\":[\"names\",\"offsets\",\"senders\""));
+    }
+
+    @Test
+    void aRangeOfABackupIsNotAnsweredAroundDamageThatConcernsIt() throws IOException {
+        final Path backup = JournalBackup.run(journal, directory.resolve("backups"), _ -> {})
+                .directory();
+        final JournalDirectory files = new JournalDirectory(backup.resolve("journal"));
+        final String firstHour = "--since 2090-01-01T00:00Z --until 2090-01-01T00:01Z --json";
+        final String lastHour = "--since 2090-01-01T03:00Z --json";
+
+        damage(files.segmentFile(1, 1), 500_000);
+        audit(backup, 4, firstHour);
+        assertTrue(audit(backup, 0, lastHour).out().contains("writeAccepted"));
+
+        final Path last = files.segmentFile(1, files.segments(1).getLast());
+        damage(last, Files.size(last) - 64);
+        assertTrue(audit(backup.getParent(), 4, lastHour).err().contains("name an earlier backup"));
+    }
+
+    private static void damage(final Path segment, final long offset) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
+            file.seek(offset);
+            file.writeLong(-1);
+        }
     }
 
     /** Removes the first hour and a part of the second, and returns the first position that is left. */

@@ -3,6 +3,7 @@ package io.fencegate.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.journal.JournalBackup;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code audit} by time, in a journal of several segments. */
 @Tag("system")
@@ -99,15 +102,18 @@ class AuditTimesTest {
     }
 
     /** The holder's fence is at the journal's start, and a reclaim makes the checkpoint's names useless. */
-    @Test
-    void aQueryForOneMinuteReadsLittleMoreOfAJournalThatIsTenTimesAsLarge(@TempDir final Path root) throws IOException {
-        final long small = bytesReadForOneMinute(root.resolve("small"), 5);
-        final long large = bytesReadForOneMinute(root.resolve("large"), 50);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQueryForOneMinuteReadsLittleMoreOfAJournalThatIsTenTimesAsLarge(
+            final boolean isBackup, @TempDir final Path root) throws IOException {
+        final long small = bytesReadForOneMinute(root.resolve("small"), 5, isBackup);
+        final long large = bytesReadForOneMinute(root.resolve("large"), 50, isBackup);
 
         assertTrue(large < small * 3 / 2, "small=" + small + " large=" + large);
     }
 
-    private static long bytesReadForOneMinute(final Path journal, final int minutes) throws IOException {
+    private static long bytesReadForOneMinute(final Path journal, final int minutes, final boolean isBackup)
+            throws IOException {
         final int writes = 7000;
         try (SampleJournal sample = new SampleJournal(journal, 1 << 20, 64 << 10)) {
             sample.at(START);
@@ -122,8 +128,9 @@ class AuditTimesTest {
         }
         assertEquals(
                 0, InProcess.run("journal", "checkpoint", journal.toString()).exitCode());
+        final Path source = isBackup ? backUpTwice(journal) : journal;
         final Instant since = START.plusSeconds(60L * (minutes * 3 / 5));
-        final String[] query = ("audit " + journal + " --resource orders --json --since " + since + " --until "
+        final String[] query = ("audit " + source + " --resource orders --json --since " + since + " --until "
                         + since.plusSeconds(59))
                 .split(" ");
 
@@ -139,6 +146,14 @@ class AuditTimesTest {
         final long read = bytesRead() - before;
         assertTrue(read > 1 << 20, "the query ran on another thread");
         return read;
+    }
+
+    /** The second backup takes over the first one's indexes. */
+    private static Path backUpTwice(final Path journal) throws IOException {
+        final Path backups = Path.of(journal + "-backups");
+        JournalBackup.run(journal, backups, _ -> {});
+        JournalBackup.run(journal, backups, _ -> {});
+        return backups;
     }
 
     private static long bytesRead() throws IOException {

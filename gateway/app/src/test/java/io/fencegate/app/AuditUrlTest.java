@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -67,7 +70,7 @@ class AuditUrlTest {
 
     @Test
     void itFailsOnceRetentionHasOvertakenItsBookmark() throws Exception {
-        up(" --set journal.segment.length=1m");
+        final Spawned up = up(" --set journal.segment.length=1m");
         final String audit = "audit --payloads --url " + url();
         final String continued = audit + " --bookmark-file " + file("bookmark");
         write("a", "first\n");
@@ -86,11 +89,47 @@ class AuditUrlTest {
         assertFails(1, "TRIMMED", audit);
         assertEquals(bookmark, Files.readString(file("bookmark")));
         assertEquals("a 61  last", rowsOf(succeed(audit + " --start first")).getLast());
+
+        up.close();
+        forgetSenders();
+        up("");
+        final InProcess unknown = run(audit + " --start first");
+        assertEquals(1, unknown.exitCode(), unknown::toString);
+        assertTrue(unknown.out().contains("\"kind\":\"gap\",\"verdict\":\"SENDER_UNKNOWN\""), unknown.err());
     }
 
-    private void up(final String options) throws IOException {
+    @Test
+    void aFileGetsEachRecordOnceAndIsNeverAnothersToTruncate() throws Exception {
+        up("");
+        final Path copy = file("copy");
+        final String audit = "audit --payloads --url " + url() + " --out " + copy;
+        write("a", "one\n");
+        assertEquals("", succeed(audit));
+        Files.writeString(copy, "{\"torn", StandardOpenOption.APPEND);
+        write("a", "two\n");
+        succeed(audit);
+        assertEquals(List.of("a 0  one", "a 1  two"), rowsOf(Files.readString(copy)));
+
+        assertFails(2, "leave out --bookmark-file", audit + " --bookmark-file " + file("bookmark"));
+        Files.writeString(copy, "other");
+        assertFails(2, "it has lost rows", audit);
+        Files.delete(file("copy.bookmark"));
+        assertFails(2, "it is not empty", audit);
+        assertEquals("other", Files.readString(copy));
+    }
+
+    private Spawned up(final String options) throws IOException {
         final Spawned up = servers.start(directory, ("up --nodes 1 --dir " + file("data") + options).split(" "));
         assertNotNull(up.line(), up.err());
+        return up;
+    }
+
+    /** Leaves the start of history as 0.5.0 wrote it. */
+    private void forgetSenders() throws IOException {
+        final JournalDirectory files = new JournalDirectory(file("data").resolve("journal"));
+        final Path trimmed = files.trimmed(files.trimmed().getLast());
+        final String content = Files.readString(trimmed, StandardCharsets.ISO_8859_1);
+        Files.writeString(trimmed, content.replace("FENCESN1", "\0".repeat(8)), StandardCharsets.ISO_8859_1);
     }
 
     private void write(final String name, final String lines) {

@@ -9,22 +9,20 @@ import io.fencegate.client.connection.Feed;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.log.FeedBookmark;
-import io.fencegate.client.log.FeedPage;
 import io.fencegate.client.log.FeedRecord;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
@@ -38,14 +36,19 @@ import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A consumer copies the feed of three loaded hosts into a file, in turns over TLS and directly. It is stopped again and
- * again, also between writing a page and storing its bookmark, and the gateway's leader is killed under it.
+ * {@code audit --out} copies the feed of three loaded hosts into a file, in turns over TLS and directly. It gets SIGKILL
+ * again and again while the file is ahead of its bookmark, and the gateway's leader is killed under it. A direct feed
+ * stays open throughout.
  */
 @Tag("system")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class FeedFailoverTest extends HostFixture {
     private static final int HOSTS = 3;
-    private static final int STOPS = 12;
+    private static final int TURNS = 3;
+    private static final int KILLED = 137;
+
+    /** The writers run this far ahead of the test's polling, which bounds the journal on a fast machine. */
+    private static final int ROUNDS_AHEAD = 9;
 
     /** A host does not use this one of its ports for TCP. */
     private static final int PROXY_PORT = 3;
@@ -56,53 +59,61 @@ class FeedFailoverTest extends HostFixture {
 
     private final List<Spawned> hosts = new ArrayList<>();
     private final AtomicInteger acknowledged = new AtomicInteger();
-    private final Random random = new Random(1);
+    private final Semaphore rounds = new Semaphore(0);
     private volatile boolean isWriting = true;
+    private volatile boolean isLoadOver;
     private Path login;
-
-    /** All that the consumer keeps between its runs, beside the copy. */
-    private String storedBookmark = "start";
-
-    private long storedLength;
 
     @Test
     void theCopyEqualsTheJournal() throws Exception {
         startCluster();
         final int killed;
+        final List<String> fed;
         try (FencegateConnection gate = FencegateConnection.connect(direct());
-                FencegateConnection relayed = FencegateConnection.connect(overTls());
+                Feed feed = gate.feed(PREFIX, FeedBookmark.START);
                 ExecutorService threads = Executors.newCachedThreadPool()) {
-            final List<Future<?>> writers = Stream.of(PREFIX + "a", PREFIX + "b", "other")
-                    .<Future<?>>map(name -> threads.submit(() -> write(gate, name)))
-                    .toList();
+            final Future<List<String>> reader = threads.submit(() -> read(feed));
             try {
-                copyInTurns(gate, relayed);
-                killed = copyThroughFailover(gate, relayed);
-                copyInTurns(gate, relayed);
+                killed = copyUnderLoad(gate, threads);
             } finally {
-                isWriting = false;
+                isLoadOver = true;
             }
-            for (final Future<?> writer : writers) {
-                writer.get();
-            }
-            try (Feed feed = resume(relayed)) {
-                while (!copy(feed).isCaughtUp()) {
-                    assertTrue(!Thread.interrupted(), "the feed catches up");
-                }
-            }
+            fed = reader.get();
         }
+        run(copyCommand(overTls()));
 
-        final List<String> copy = Files.readAllLines(directory.resolve("copy"));
+        final List<String> copy = linesOf(Files.readString(copy()));
         assertEquals(acknowledged.get(), copy.size());
-        assertIterableEquals(copy, audit("--url " + overTls()));
-        final String files = dataOf((killed + 1) % HOSTS).toString();
-        Await.slowlyUntil(() -> audit(files).size() >= copy.size(), () -> "the member to apply the last write");
-        assertIterableEquals(copy, audit(files));
+        assertIterableEquals(copy, fed);
+        final String audit = "audit --payloads --prefix " + PREFIX + " " + dataOf((killed + 1) % HOSTS);
+        Await.slowlyUntil(() -> linesOf(run(audit)).size() >= copy.size(), () -> "the member to apply the last write");
+        assertIterableEquals(copy, linesOf(run(audit)));
+    }
+
+    /** Returns the host that was killed, once all writes are acknowledged. */
+    private int copyUnderLoad(final FencegateConnection gate, final ExecutorService threads) throws Exception {
+        final List<Future<?>> writers = Stream.of(PREFIX + "a", PREFIX + "b", "other")
+                .<Future<?>>map(name -> threads.submit(() -> write(gate, name)))
+                .toList();
+        final int killed;
+        try {
+            copyInTurns();
+            killed = copyThroughFailover();
+            copyInTurns();
+        } finally {
+            isWriting = false;
+            rounds.release(writers.size());
+        }
+        for (final Future<?> writer : writers) {
+            writer.get();
+        }
+        return killed;
     }
 
     /** Each holder of a name writes single records and batches, with many in flight. */
     private Void write(final FencegateConnection gate, final String name) throws InterruptedException {
         for (int round = 0; isWriting; round++) {
+            rounds.acquire();
             try (HeldLock held = gate.lock(name, Duration.ofMinutes(5)).acquire()) {
                 for (int i = 0; i < 50; i++) {
                     held.writeAsync((round + "-" + i).getBytes(UTF_8));
@@ -115,66 +126,74 @@ class FeedFailoverTest extends HostFixture {
         return null;
     }
 
-    private void copyInTurns(final FencegateConnection... connections) throws IOException {
-        for (int run = 0; run < STOPS; run++) {
-            try (Feed feed = resume(connections[run % connections.length])) {
-                copyAtLeast(feed, random.nextInt(1, 300));
-                if (random.nextBoolean()) {
-                    append(feed.poll(Duration.ofMillis(100)));
-                }
+    private List<String> read(final Feed feed) {
+        final List<String> lines = new ArrayList<>();
+        while ((!isLoadOver || lines.size() < acknowledged.get())
+                && !Thread.currentThread().isInterrupted()) {
+            feed.poll(Duration.ofMillis(100)).records().forEach(record -> lines.add(lineOf(record)));
+        }
+        return lines;
+    }
+
+    private void copyInTurns() throws Exception {
+        for (int turn = 0; turn < TURNS; turn++) {
+            try (Spawned consumer = startConsumer(turn % 2 == 0 ? overTls() : direct())) {
+                killAfterNewRows(consumer);
             }
         }
     }
 
-    /** Two feeds are open meanwhile, and must deliver the same. Returns the host that was killed. */
-    private int copyThroughFailover(final FencegateConnection gate, final FencegateConnection relayed)
-            throws Exception {
+    private int copyThroughFailover() throws Exception {
         final Matcher leader = GATEWAY_LEADER.matcher(run("status --json --url " + direct()));
         assertTrue(leader.find());
         final int killed = Integer.parseInt(leader.group(1));
-        try (Feed feed = resume(relayed);
-                Feed second = gate.feed(PREFIX, FeedBookmark.parse(storedBookmark))) {
-            final int from = Files.readAllLines(directory.resolve("copy")).size();
+        try (Spawned consumer = startConsumer(overTls())) {
             hosts.get(killed).kill();
             hosts.get(killed).awaitExit();
-            final int count = acknowledged.get() + 500 - from;
-            copyAtLeast(feed, count);
-            final List<String> lines = new ArrayList<>();
-            while (lines.size() < count && !Thread.currentThread().isInterrupted()) {
-                second.poll(Duration.ofSeconds(1)).records().forEach(record -> lines.add(lineOf(record)));
-            }
-            assertIterableEquals(
-                    Files.readAllLines(directory.resolve("copy")).subList(from, from + count), lines.subList(0, count));
+            final int count = acknowledged.get() + 500;
+            awaitUnderLoad(consumer, () -> Files.readString(copy()).lines().count() >= count);
+            killAfterNewRows(consumer);
         }
         return killed;
     }
 
-    /** Drops what was written after the stored bookmark. */
-    private Feed resume(final FencegateConnection gate) throws IOException {
-        try (var copy =
-                Files.newByteChannel(directory.resolve("copy"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            copy.truncate(storedLength);
-        }
-        return gate.feed(PREFIX, FeedBookmark.parse(storedBookmark));
+    /** Returns once it has stored rows of its own. */
+    private Spawned startConsumer(final String url) throws IOException {
+        final long before = storedLength();
+        final Spawned consumer = servers.start(directory, (copyCommand(url) + " --follow").split(" "));
+        awaitUnderLoad(consumer, () -> storedLength() > before);
+        return consumer;
     }
 
-    private void copyAtLeast(final Feed feed, final int count) throws IOException {
-        for (int copied = 0; copied < count; copied += copy(feed).records().size()) {
-            assertTrue(!Thread.interrupted(), "the feed goes on");
-        }
+    private void killAfterNewRows(final Spawned consumer) throws Exception {
+        awaitUnderLoad(consumer, () -> Files.size(copy()) > storedLength());
+        consumer.kill();
+        assertEquals(KILLED, consumer.awaitExit());
     }
 
-    private FeedPage copy(final Feed feed) throws IOException {
-        final FeedPage page = feed.poll(Duration.ofSeconds(1));
-        storedLength = append(page);
-        storedBookmark = page.bookmark().toString();
-        return page;
+    private void awaitUnderLoad(final Spawned consumer, final Await.Condition condition) {
+        Await.slowlyUntil(
+                () -> {
+                    rounds.release(ROUNDS_AHEAD - rounds.availablePermits());
+                    assertTrue(ProcessHandle.of(consumer.pid()).isPresent(), consumer.err());
+                    return condition.holds();
+                },
+                () -> "the copy to grow");
     }
 
-    private long append(final FeedPage page) throws IOException {
-        final List<String> lines =
-                page.records().stream().map(FeedFailoverTest::lineOf).toList();
-        return Files.size(Files.write(directory.resolve("copy"), lines, StandardOpenOption.APPEND));
+    private long storedLength() throws IOException {
+        final Path mark = Path.of(copy() + ".bookmark");
+        return Files.exists(mark)
+                ? Long.parseLong(Files.readString(mark).strip().split(" ")[1])
+                : 0;
+    }
+
+    private String copyCommand(final String url) {
+        return "audit --payloads --prefix " + PREFIX + " --url " + url + " --out " + copy();
+    }
+
+    private Path copy() {
+        return directory.resolve("copy");
     }
 
     private static String lineOf(final FeedRecord record) {
@@ -182,9 +201,8 @@ class FeedFailoverTest extends HostFixture {
                 + Instant.ofEpochSecond(0, record.timestampNs()) + " " + record.principal() + " " + record.text();
     }
 
-    private static List<String> audit(final String source) {
-        return run("audit --payloads --prefix " + PREFIX + " " + source)
-                .lines()
+    private static List<String> linesOf(final String rows) {
+        return rows.lines()
                 .map(JsonMapper.shared()::readTree)
                 .filter(row -> row.get("kind").asString().equals("writeAccepted"))
                 .map(row -> Stream.of("position", "resource", "offset", "token", "time", "principal", "payload")

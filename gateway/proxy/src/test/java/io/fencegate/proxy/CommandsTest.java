@@ -141,9 +141,9 @@ class CommandsTest extends ProxyFixture {
     @Test
     void aFeedsPageHasItsBookmarkAndEveryField() throws IOException {
         final FeedRecord record =
-                new FeedRecord(FeedRecord.Kind.WRITE, "a/1", 2, 3, 4, "shop", 5, true, new byte[] {'x'});
+                new FeedRecord(FeedRecord.Kind.WRITE, "a/1", 2, 3, 4, "shop", true, 5, true, new byte[] {'x'});
         assertEquals(
-                "['first' :1 [['write' 'a/1' :2 '3' '4' 'shop' :5 :1 'x']]]",
+                "['first' :1 [['write' 'a/1' :2 '3' '4' 'shop' :5 :1 'x' :1]]]",
                 run(
                         "FG.FEED a/ next BLOCK 7",
                         "feed a/ next 100 7",

@@ -5,6 +5,7 @@ import io.fencegate.journal.index.segment.CatalogScan;
 import io.fencegate.journal.index.segment.SegmentRun;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.journal.sender.Identity;
 import java.nio.charset.StandardCharsets;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -115,7 +116,11 @@ public final class FeedScan implements AutoCloseable {
 
     private void complete() {
         if (cache.principal() == null) {
-            cache.principal(lookedUp(index.earlier().sender(record).principal()));
+            final Identity sender = index.earlier().sender(record);
+            cache.principal(lookedUp(Identity.orNone(sender).principal()));
+            if (sender == null) {
+                cache.losePrincipal();
+            }
         }
         if (cache.offsetNext() == HandleCache.UNKNOWN && !record.isDeletion()) {
             cache.offsetNext(offsets.offsetOf(record));
@@ -187,7 +192,7 @@ public final class FeedScan implements AutoCloseable {
         return lengthRead;
     }
 
-    /** Returns the write that {@link #peek} has read. The next four methods describe it. */
+    /** Returns the write that {@link #peek} has read. The next five methods describe it. */
     public RecordView record() {
         return record;
     }
@@ -198,6 +203,11 @@ public final class FeedScan implements AutoCloseable {
 
     public DirectBuffer principal() {
         return cache.principal();
+    }
+
+    /** Returns false if the principal is empty because the journal does not have it. */
+    public boolean isSenderKnown() {
+        return !cache.isPrincipalLost();
     }
 
     /** Returns {@link WireLimits#NO_OFFSET} for a deletion. */

@@ -19,6 +19,9 @@ final class HandleCache implements AutoCloseable {
     /** For a length or an offset. */
     static final int UNKNOWN = -1;
 
+    /** For a principal's length: it was looked up, but the journal does not have it. */
+    private static final int LOST = -2;
+
     private static final int SCAN = 0;
     private static final int OFFSET_NEXT = 8;
     private static final int HANDLE = 16;
@@ -81,7 +84,7 @@ final class HandleCache implements AutoCloseable {
         put(NAME_LENGTH, NAME, bytes);
     }
 
-    /** Returns null if it is unknown. */
+    /** Returns null if it is unknown, and no bytes if it is lost. */
     DirectBuffer principal() {
         return get(PRINCIPAL_LENGTH, PRINCIPAL, principal);
     }
@@ -90,12 +93,20 @@ final class HandleCache implements AutoCloseable {
         put(PRINCIPAL_LENGTH, PRINCIPAL, bytes);
     }
 
+    void losePrincipal() {
+        table.putShort(slot + PRINCIPAL_LENGTH, (short) LOST);
+    }
+
+    boolean isPrincipalLost() {
+        return table.getShort(slot + PRINCIPAL_LENGTH) == LOST;
+    }
+
     private DirectBuffer get(final int lengthField, final int field, final UnsafeBuffer view) {
         final int length = table.getShort(slot + lengthField);
         if (length == UNKNOWN) {
             return null;
         }
-        view.wrap(memory.address() + slot + field, length);
+        view.wrap(memory.address() + slot + field, Math.max(0, length));
         return view;
     }
 

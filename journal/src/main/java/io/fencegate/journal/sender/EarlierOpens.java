@@ -44,12 +44,8 @@ public final class EarlierOpens {
         this.positionEnd = positionEnd;
     }
 
-    /** Returns who sent a write or a trim, which may be a kept one; {@link Identity#NONE} if that is not stored. */
+    /** Returns who sent a write or a trim, which may be a kept one; null if that is not stored. */
     public Identity sender(final RecordView write) {
-        return Identity.orNone(senderOrNull(write));
-    }
-
-    Identity senderOrNull(final RecordView write) {
         if (write.position() <= removed.positionStart()) {
             return removed.senders().senderOfKept(write);
         }

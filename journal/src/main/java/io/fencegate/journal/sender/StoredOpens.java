@@ -51,7 +51,7 @@ public final class StoredOpens implements EarlierOpens.Removed, AutoCloseable {
     }
 
     Identity sender(final RecordView write) {
-        return lookUp(write, found -> found.senderOrNull(write));
+        return lookUp(write, found -> found.sender(write));
     }
 
     Identity holder(final RecordView record, final long token) {

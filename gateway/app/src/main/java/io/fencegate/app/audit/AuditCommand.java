@@ -14,6 +14,7 @@ import io.fencegate.journal.recovery.JournalCorruptException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Option;
                     + " records=4 generations=1 resources=1 fencesRaised=1 ...",
             "  $ fencegate audit ~/.local/state/fencegate --against 5f0c3a9e1b7d2c48:1-4:9b1c...",
             "  same: the records match the hash: ...",
-            "  $ fencegate audit --url fencegate+tls://a,b,c --prefix orders/ --bookmark-file orders.bookmark",
+            "  $ fencegate audit --url fencegate+tls://a,b,c --prefix orders/ --payloads --out orders.jsonl",
             "",
             "Exit codes: 0 success; 1 the answer has a gap, or retention prevents the check against a checkpoint;"
                     + " with --url, also a refusal; 2 invalid usage, or no journal; 3 with --url, no response;"
@@ -80,7 +81,11 @@ public final class AuditCommand extends JournalDirectoryCommand {
     @Mixin
     private TimeOptions times;
 
-    @Option(names = "--incidents", description = "Print only refused requests and gateway starts.")
+    @Option(
+            names = "--incidents",
+            description =
+                    "Print only refused opens, writes and trims, and gateway starts. Other refusals are only in the"
+                            + " servers' logs.")
     private boolean incidents;
 
     @Option(names = "--follow", description = "Keep printing new records until Ctrl-C or --to.")
@@ -116,16 +121,17 @@ public final class AuditCommand extends JournalDirectoryCommand {
 
     @Override
     public Integer call() {
-        if (payloads && format == RowFormat.CSV) {
-            throw new CommandException(ExitCode.USAGE, "--payloads prints JSON lines; leave out --format csv");
+        final boolean needsJson = payloads || remote.hasFile();
+        if (needsJson && format == RowFormat.CSV) {
+            throw new CommandException(ExitCode.USAGE, "--payloads and --out print JSON lines; leave out --format csv");
         }
-        format = json() || payloads ? RowFormat.JSON : format;
+        format = json() || needsJson ? RowFormat.JSON : format;
         if (!remote.isGiven()) {
             return super.call();
         }
         final ScanProgress progress = new ScanProgress(terminal());
-        final RowPrinter rows = new RowPrinter(terminal(), format, wide, payloads, progress);
-        return remote.run(terminal(), prefix, follow, rows, progress).code();
+        final Function<Terminal, RowPrinter> printers = out -> new RowPrinter(out, format, wide, payloads, progress);
+        return remote.run(terminal(), prefix, follow, printers, progress).code();
     }
 
     @Override
@@ -150,14 +156,15 @@ public final class AuditCommand extends JournalDirectoryCommand {
         if (Math.max(1, from) > last()) {
             throw new CommandException(ExitCode.USAGE, "the range is empty: --from " + from + " --to " + to);
         }
-        final BackupChoice choice = BackupChoice.of(directory, terminal());
+        final boolean hasRange = from > 1 || to != null || times.isGiven();
+        final BackupChoice choice = BackupChoice.of(directory, terminal(), hasRange && !proof.isGiven());
         final Path journal = choice.journal();
         final boolean isDamagedBackup = !verify && choice.warnIfDamaged(terminal());
         if (proof.isGiven()) {
             proof.run(terminal(), journal, from, last(), copy, format == RowFormat.JSON);
             return ExitCode.DONE.code();
         }
-        final boolean hasRows = !verify || hasFilter() || from > 1 || to != null || times.isGiven();
+        final boolean hasRows = !verify || hasFilter() || hasRange;
         final ExitCode answer = hasRows ? printRows(journal, isDamagedBackup) : ExitCode.DONE;
         final ExitCode verified = verify ? printReport(journal) : ExitCode.DONE;
         return (verified == ExitCode.DONE ? answer : verified).code();

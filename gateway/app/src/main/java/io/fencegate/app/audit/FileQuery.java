@@ -28,6 +28,8 @@ import java.util.concurrent.locks.LockSupport;
 final class FileQuery {
     private static final int POLL_LIMIT = 1024;
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final String NOT_JOURNALED = "not included: failed logins, forbidden acquires and reads, and"
+            + " operators' changes are only in each server's log, in the lines with 'audit:'";
 
     private final Path journal;
     private final Selection selection;
@@ -35,9 +37,7 @@ final class FileQuery {
     private final ScanProgress progress;
     private final boolean isCopy;
     private final boolean isFollowing;
-    private boolean hasGap;
-    private long unknownFirst;
-    private long unknownCount;
+    private final Gaps gaps;
 
     FileQuery(
             final Path journal,
@@ -52,13 +52,14 @@ final class FileQuery {
         this.progress = progress;
         this.isCopy = isCopy;
         this.isFollowing = isFollowing;
+        gaps = new Gaps(rows);
     }
 
     /** Prints the answer. The intact records come before any damage is thrown. */
     ExitCode run(final boolean isDamagedBackup) {
         try {
             if (isDamagedBackup) {
-                report(new Gap(Gap.Reason.DAMAGED, 1, 0, Gap.NO_TIME, "the backup differs from its manifest"));
+                gaps.report(new Gap(Gap.Reason.DAMAGED, 1, 0, Gap.NO_TIME, "the backup differs from its manifest"));
             }
             // Before the scan, so that records which arrive after it cannot close the range.
             final Optional<Gap> afterEnd = isFollowing || isDamagedBackup ? Optional.empty() : findGapAfterEnd();
@@ -69,8 +70,8 @@ final class FileQuery {
             final long first = Math.max(selection.from(), printRemoved() + 1);
             found.ifPresent(positions ->
                     printRetained(Math.max(first, positions.first()), Math.min(selection.to(), positions.last())));
-            reportUnknownSenders();
-            afterEnd.ifPresent(this::report);
+            gaps.reportUnknownSenders();
+            afterEnd.ifPresent(gaps::report);
         } finally {
             progress.erase();
             rows.flush();
@@ -79,7 +80,10 @@ final class FileQuery {
             rows.printNotice("no matching record is in the time range:"
                     + selection.times().describe());
         }
-        return hasGap ? ExitCode.REFUSED : ExitCode.DONE;
+        if (selection.isIncidents() && !isFollowing) {
+            rows.printNotice(NOT_JOURNALED);
+        }
+        return gaps.exitCode();
     }
 
     /** Prints what is left of the range's removed records, and returns the last removed position. */
@@ -159,16 +163,21 @@ final class FileQuery {
 
     private Identity known(final RecordView record, final Identity sender) {
         if (sender == null) {
-            unknownFirst = unknownCount++ == 0 ? record.position() : Math.min(unknownFirst, record.position());
+            gaps.onUnknownSender(record.position());
         }
         return Identity.orNone(sender);
     }
 
     private void follow(final JournalReader reader, final RecordHandler handler) {
+        gaps.reportUnknownSenders();
+        if (selection.isIncidents()) {
+            rows.printNotice(NOT_JOURNALED);
+        }
         rows.flush();
         try (ShutdownSignal shutdown = ShutdownSignal.install()) {
             while (!shutdown.isRequested() && !reader.isDone()) {
                 if (reader.poll(handler, POLL_LIMIT) > 0) {
+                    gaps.reportUnknownSenders();
                     rows.flush();
                 } else {
                     LockSupport.parkNanos(IDLE_NS);
@@ -208,30 +217,12 @@ final class FileQuery {
     }
 
     private void reportTrimmed(final long first, final long positionFirst, final long timeNs) {
-        report(new Gap(
+        gaps.report(new Gap(
                 Gap.Reason.TRIMMED,
                 first,
                 Math.min(selection.to(), positionFirst - 1) - first + 1,
                 timeNs,
                 "retention removed earlier records: positionFirst=" + positionFirst
                         + (timeNs == Gap.NO_TIME ? "" : " removedUntil=" + Instant.ofEpochSecond(0, timeNs))));
-    }
-
-    private void reportUnknownSenders() {
-        if (unknownCount > 0) {
-            report(new Gap(
-                    Gap.Reason.SENDER_UNKNOWN,
-                    unknownFirst,
-                    unknownCount,
-                    Gap.NO_TIME,
-                    "the sender of some writes is damaged, or an earlier release has removed it: writes="
-                            + unknownCount));
-        }
-    }
-
-    private void report(final Gap gap) {
-        hasGap = true;
-        rows.add(gap);
-        rows.printNotice("incomplete: " + gap.message());
     }
 }

@@ -12,6 +12,7 @@ import io.fencegate.journal.chain.ChainReport;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The options of {@code fencegate audit} that compute a checkpoint of the hash chain, or verify one. */
@@ -68,16 +69,7 @@ final class ProofOptions {
 
     private static Result verify(final Path journal, final ChainCheckpoint checkpoint, final boolean isCopy) {
         return switch (ChainAudit.verify(journal, checkpoint, isCopy)) {
-            case ChainReport.Same(long first, long kept, long outside) -> {
-                final Result same = same(checkpoint.toString());
-                yield new Result(
-                        same.text() + " positionFirst=" + first + " keptRecords=" + kept
-                                + (outside == 0 ? "" : "; not covered by it: keptRecordsOutside=" + outside),
-                        same.json()
-                                .put("positionFirst", first)
-                                .put("keptRecords", kept)
-                                .put("keptRecordsOutside", outside));
-            }
+            case ChainReport.Same same -> describe(checkpoint, same);
             case ChainReport.Differs(long first, long last, String reason) ->
                 throw new CommandException(
                         ExitCode.VIOLATION,
@@ -91,6 +83,26 @@ final class ProofOptions {
                         "the checkpoint belongs to another journal than this one: journalId="
                                 + HexFormat.of().toHexDigits(journalId));
         };
+    }
+
+    /** No record stores its name, offset or sender. They follow from earlier records, which may not have been hashed. */
+    private static Result describe(final ChainCheckpoint checkpoint, final ChainReport.Same report) {
+        final Result same = same(checkpoint.toString());
+        final long first = report.positionFirst();
+        final long outside = report.keptRecordsOutside();
+        final ArrayNode notChecked = same.json()
+                .put("positionFirst", first)
+                .put("keptRecords", report.keptRecords())
+                .put("keptRecordsOutside", outside)
+                .putArray("notChecked");
+        String text = same.text() + " positionFirst=" + first + " keptRecords=" + report.keptRecords()
+                + (outside == 0 ? "" : "; not covered by it: keptRecordsOutside=" + outside);
+        if (first > 1) {
+            notChecked.add("names").add("offsets").add("senders").add("missingKeptRecords");
+            text += "\nnot checked: the names, offsets and senders that come from before position " + first
+                    + ", and whether a kept record is missing; for those, verify a backup that has the earlier records";
+        }
+        return new Result(text, same.json());
     }
 
     private static Result same(final String expected) {

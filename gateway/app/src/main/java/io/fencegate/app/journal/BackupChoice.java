@@ -21,18 +21,22 @@ import java.util.List;
  *
  * @param journal the journal's directory
  * @param backups the finished backups of a directory of backups, the newest first; empty for any other directory
+ * @param isForRange whether only a range will be read, so that a backup's other segments need no check
  */
-public record BackupChoice(Path journal, List<Path> backups) {
+public record BackupChoice(Path journal, List<Path> backups, boolean isForRange) {
     /**
      * Chooses the journal of the newest backup, after checking its files. For any other directory, chooses what
      * {@link JournalChoice#longest} does.
      */
-    public static BackupChoice of(final Path directory, final Terminal terminal) {
+    public static BackupChoice of(final Path directory, final Terminal terminal, final boolean isForRange) {
         final List<Path> backups = newestFirst(directory);
         try {
             return new BackupChoice(
-                    backups.isEmpty() ? JournalChoice.longest(directory, terminal) : checked(backups.get(0), terminal),
-                    backups);
+                    backups.isEmpty()
+                            ? JournalChoice.longest(directory, terminal)
+                            : checked(backups.get(0), terminal, isForRange),
+                    backups,
+                    isForRange);
         } catch (final IOException failed) {
             throw unreadable(directory, failed);
         }
@@ -64,7 +68,7 @@ public record BackupChoice(Path journal, List<Path> backups) {
     public boolean warnIfDamaged(final Terminal terminal) {
         try {
             if (backups.isEmpty()) {
-                JournalBackup.checkManifest(journal);
+                JournalBackup.checkManifest(journal, isForRange);
             }
             return false;
         } catch (final JournalCorruptException broken) {
@@ -86,7 +90,8 @@ public record BackupChoice(Path journal, List<Path> backups) {
                 ExitCode.USAGE, "cannot read the backups: dir=" + directory + " reason=" + FailureText.reason(failed));
     }
 
-    private static Path checked(final Path backup, final Terminal terminal) throws IOException {
+    private static Path checked(final Path backup, final Terminal terminal, final boolean isForRange)
+            throws IOException {
         try {
             final long position = Manifest.read(backup).position();
             terminal.printNotice("reading the newest backup: backup=" + backup + " position=" + position);
@@ -94,7 +99,7 @@ public record BackupChoice(Path journal, List<Path> backups) {
             if (!Files.isDirectory(journal)) {
                 throw new JournalCorruptException(journal.toString(), 0, "the backup has no journal");
             }
-            JournalBackup.checkManifest(journal);
+            JournalBackup.checkManifest(journal, isForRange);
             return journal;
         } catch (final JournalCorruptException broken) {
             throw new CommandException(

@@ -100,7 +100,7 @@ public final class TimelineCommand extends JournalDirectoryCommand {
     private void read(final Path directory, final Timeline timeline) {
         final Progress progress = Progress.start(terminal(), "reading the journal: dir=" + directory);
         try {
-            final BackupChoice choice = BackupChoice.of(directory, terminal());
+            final BackupChoice choice = BackupChoice.of(directory, terminal(), false);
             final List<History.Part> parts = History.of(choice, terminal());
             timeline.isDamaged = choice.warnIfDamaged(terminal());
             timeline.positionFirst = parts.get(0).first();

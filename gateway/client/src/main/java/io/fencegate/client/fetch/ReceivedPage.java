@@ -75,6 +75,7 @@ public final class ReceivedPage {
                 entry.token(),
                 entry.timestampNs(),
                 principal,
+                !entry.hasFlag(FeedRecords.SENDER_UNKNOWN),
                 entry.position(),
                 !entry.hasFlag(FeedRecords.BATCH_CONTINUES),
                 payload);

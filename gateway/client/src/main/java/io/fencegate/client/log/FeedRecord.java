@@ -10,7 +10,9 @@ import java.nio.charset.StandardCharsets;
  * @param offset its number in that resource, from 0; -1 for a deletion
  * @param token the fencing token under which it was written
  * @param timestampNs the gateway's wall-clock time of acceptance, in nanoseconds since the Unix epoch
- * @param principal the login of the session that sent it; empty if there was none, or the journal does not have it
+ * @param principal the login of the session that sent it; empty if there was none
+ * @param isSenderKnown false if the principal is empty because its record is damaged, or release 0.5.0 or earlier has
+ *     removed it
  * @param position its place in its partition's journal
  * @param isLastOfBatch false if more records of the same atomic batch follow
  * @param payload its bytes, verified against their CRC
@@ -22,6 +24,7 @@ public record FeedRecord(
         long token,
         long timestampNs,
         String principal,
+        boolean isSenderKnown,
         long position,
         boolean isLastOfBatch,
         byte[] payload) {

@@ -8,7 +8,7 @@ import java.util.Locale;
 
 /** Parses {@code FG.FEED}, and encodes its reply. */
 final class FeedCommand {
-    private static final int RECORD_FIELDS = 9;
+    private static final int RECORD_FIELDS = 10;
 
     private FeedCommand() {}
 
@@ -37,7 +37,8 @@ final class FeedCommand {
                     .text(record.principal())
                     .integer(record.position())
                     .integer(record.isLastOfBatch() ? 1 : 0)
-                    .bytes(record.payload());
+                    .bytes(record.payload())
+                    .integer(record.isSenderKnown() ? 1 : 0);
         }
     }
 }

@@ -85,14 +85,16 @@ final class FeedPublisher {
                 .token(record.token())
                 .timestampNs(record.timestampNs())
                 .payloadCrc(record.payloadCrc())
-                .flags(fits ? flagsOf(record) : FeedRecords.WRITER_ONLY)
+                .flags(fits ? flagsOf(record, scan.isSenderKnown()) : FeedRecords.WRITER_ONLY)
                 .body(name, principal, fits ? record.bytes() : NOTHING);
         isPartial = !fits || !record.isBatchEnd();
         return fits;
     }
 
-    private static int flagsOf(final RecordView record) {
-        return record.flags() | (record.isBatchEnd() ? 0 : FeedRecords.BATCH_CONTINUES);
+    private static int flagsOf(final RecordView record, final boolean isSenderKnown) {
+        return record.flags()
+                | (record.isBatchEnd() ? 0 : FeedRecords.BATCH_CONTINUES)
+                | (isSenderKnown ? 0 : FeedRecords.SENDER_UNKNOWN);
     }
 
     /** Returns whether the last response has an entry. */

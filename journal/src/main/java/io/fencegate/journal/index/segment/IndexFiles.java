@@ -57,8 +57,8 @@ final class IndexFiles implements AutoCloseable {
     private final long freeFloorBytes;
     private int cacheIdLast;
 
-    IndexFiles(final Path journal, final OpenFiles openFiles, final long freeFloorBytes) {
-        directory = journal.resolve("index");
+    IndexFiles(final Path directory, final OpenFiles openFiles, final long freeFloorBytes) {
+        this.directory = directory;
         this.openFiles = openFiles;
         this.freeFloorBytes = freeFloorBytes;
     }

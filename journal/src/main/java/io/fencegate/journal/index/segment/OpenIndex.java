@@ -33,7 +33,7 @@ final class OpenIndex implements SegmentIndex, AutoCloseable {
     private long timeFirstNs = Long.MAX_VALUE;
     private long timeLastNs = Long.MIN_VALUE;
 
-    /** {@code hasOnlyOpens} saves memory where nobody looks up writes or names, and the index is not stored. */
+    /** {@code hasOnlyOpens} saves memory where nobody looks up writes or names. */
     OpenIndex(final boolean hasOnlyOpens) {
         this.hasOnlyOpens = hasOnlyOpens;
     }

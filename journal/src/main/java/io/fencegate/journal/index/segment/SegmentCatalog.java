@@ -7,6 +7,9 @@ import io.fencegate.journal.queue.SegmentStart;
 import io.fencegate.journal.recovery.Checkpoint;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +21,9 @@ import org.agrona.CloseHelper;
  * history on: records that are missing count as damage. The last one is open, and is indexed as it is read.
  */
 public final class SegmentCatalog implements AutoCloseable {
+    /** The directory of a backup's indexes, which have only opens and times. A gateway never reads it. */
+    public static final String OPENS = "opens";
+
     private final List<IndexedSegment> segments = new ArrayList<>();
     private final OpenFiles openFiles = new OpenFiles();
     private final RecordWindow window = new RecordWindow(openFiles);
@@ -55,7 +61,11 @@ public final class SegmentCatalog implements AutoCloseable {
         this.directory = directory;
         this.journalId = journalId;
         this.generation = generation;
-        files = new IndexFiles(directory.root(), openFiles, freeFloorBytes);
+        final Path full = directory.root().resolve("index");
+        files = new IndexFiles(
+                isReadOnly && !Files.isDirectory(full) ? directory.root().resolve(OPENS) : full,
+                openFiles,
+                freeFloorBytes);
         builder = new IndexBuilder(files, window, isReadOnly);
     }
 
@@ -269,6 +279,18 @@ public final class SegmentCatalog implements AutoCloseable {
             segment.discardIndex();
         }
         return overlaps;
+    }
+
+    /** Stores the indexes of a backup's read-only catalog, and deletes those of other segments. */
+    public void storeOpens() throws IOException {
+        for (final IndexedSegment segment : segments.subList(0, segments.size() - 1)) {
+            final SealedIndex index = await(() -> builder.indexOf(segment));
+            if (segment.damage() == null) {
+                index.store();
+            }
+            segment.discardIndex();
+        }
+        files.deleteAllBut(segments);
     }
 
     private int indexAt(final long position) {
