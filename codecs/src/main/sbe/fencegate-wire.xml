@@ -318,7 +318,7 @@
         <field name="waitMs" id="5" type="int32" description="How long to wait if there is no record to send, in milliseconds"/>
         <field name="partitionIndex" id="6" type="uint16" description="The partition that the client takes this gateway for, from 0"/>
         <field name="partitionCount" id="7" type="uint16" description="The partitions that the client reads, 1 to 1,024"/>
-        <field name="flags" id="8" type="uint8" description="Bit mask: 1 linearizable, 2 continues a partial response"/>
+        <field name="flags" id="8" type="uint8" description="Bit mask: 1 linearizable, 2 continues a partial response, 4 allows several responses"/>
         <data name="prefix" id="9" type="nameEncoding" description="Selects the names with this prefix; may be empty"/>
     </sbe:message>
 
@@ -494,7 +494,7 @@
         <field name="fingerprint" id="3" type="int64" description="Identifies the journal's record at that position"/>
         <field name="positionEnd" id="4" type="int64" description="The last position that can be read"/>
         <field name="verdict" id="5" type="verdictCode" description="FOUND, or the reason for the refusal"/>
-        <field name="isPartial" id="6" type="uint8" description="1 if the next response continues the last entry's batch, else 0"/>
+        <field name="flags" id="6" type="uint8" description="Bit mask: 1 the next response continues the last entry's batch, 2 the request gets another response"/>
         <data name="records" id="7" type="payloadEncoding" description="In journal order, as a packed list"/>
     </sbe:message>
 

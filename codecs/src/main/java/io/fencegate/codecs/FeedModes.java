@@ -1,6 +1,6 @@
 package io.fencegate.codecs;
 
-/** The special positions and the flags of a {@code FetchFeed}. */
+/** The special positions and the flags of a {@code FetchFeed}, and the flags of its responses. */
 public final class FeedModes {
     /** After the last acknowledged record. */
     public static final long POSITION_NEXT = -1;
@@ -14,8 +14,19 @@ public final class FeedModes {
     /** The previous response was partial, so the client has the name and principal of the next record. */
     public static final int CONTINUED = 2;
 
-    /** All flags. */
-    public static final int FLAGS = LINEARIZABLE | CONTINUED;
+    /** The request may get up to {@link #BURST_RESPONSES_MAX} responses, which saves a fast reader round trips. */
+    public static final int BURST = 4;
+
+    /** All flags of a request. */
+    public static final int FLAGS = LINEARIZABLE | CONTINUED | BURST;
+
+    public static final int BURST_RESPONSES_MAX = 8;
+
+    /** Of a response: the next one continues the batch of its last entry. */
+    public static final int PARTIAL = 1;
+
+    /** Of a response: its request gets another one. */
+    public static final int MORE = 2;
 
     private FeedModes() {}
 }

@@ -32,7 +32,7 @@ final class FeedMessages {
                         .fingerprint(3)
                         .positionEnd(4)
                         .verdict((short) 5)
-                        .isPartial((short) 1)
+                        .flags((short) FeedModes.PARTIAL)
                         .putRecords(new byte[] {7, 8}, 0, 2)
                         .encodedLength());
     }

@@ -146,6 +146,7 @@ class AuditGapsTest {
 
     @Test
     void aRangeOfABackupIsNotAnsweredAroundDamageThatConcernsIt() throws IOException {
+        InProcess.run("journal", "checkpoint", journal.toString());
         final Path backup = JournalBackup.run(journal, directory.resolve("backups"), _ -> {})
                 .directory();
         final JournalDirectory files = new JournalDirectory(backup.resolve("journal"));

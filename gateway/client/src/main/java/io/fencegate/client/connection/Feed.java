@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * }
  * }</pre>
  *
- * <p>It reads up to about half a mebibyte ahead in each partition. One thread at a time polls, and any may close it.
+ * <p>It reads up to about a mebibyte ahead in each partition. One thread at a time polls, and any may close it.
  */
 public final class Feed implements AutoCloseable {
     private final FeedTask task;

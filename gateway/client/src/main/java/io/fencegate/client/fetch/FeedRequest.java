@@ -25,6 +25,7 @@ final class FeedRequest extends LinkRequest {
 
     private final Partition partition;
     private final byte[] prefix;
+    private final int burstFlag;
     private int countLeft;
     private int readyCount;
     private int length;
@@ -48,7 +49,7 @@ final class FeedRequest extends LinkRequest {
     private Verdict failure;
     private long positionTrimmed;
 
-    /** {@code countMax} limits the records that wait for the consumer, apart from the rest of a batch. */
+    /** {@code countMax} limits the records that wait for the consumer, apart from the rest of a batch. Only an unlimited feed asks for bursts. */
     FeedRequest(final Partition partition, final String prefix, final Mark from, final int countMax) {
         this.partition = partition;
         this.prefix = prefix.getBytes(StandardCharsets.UTF_8);
@@ -56,11 +57,12 @@ final class FeedRequest extends LinkRequest {
         mark = from;
         markReady = from;
         countLeft = countMax;
+        burstFlag = countMax == Integer.MAX_VALUE ? FeedModes.BURST : 0;
     }
 
     /** Returns false if the gateway cannot serve the request now, so that the next one should be delayed. */
     boolean onResponse(final FeedResponse response) {
-        isInFlight = false;
+        isInFlight = response.hasMore();
         final Verdict verdict = response.verdict();
         if (verdict == Verdict.RECOVERING || verdict == Verdict.OVERLOADED) {
             return false;
@@ -169,7 +171,9 @@ final class FeedRequest extends LinkRequest {
                 .waitMs(waits ? FetchCursor.WAIT_MS : 0)
                 .partitionIndex(partition.index())
                 .partitionCount(partition.count())
-                .flags((short) ((isStarted() ? 0 : FeedModes.LINEARIZABLE) | (isPartial ? FeedModes.CONTINUED : 0)))
+                .flags((short) ((isStarted() ? 0 : FeedModes.LINEARIZABLE)
+                        | (isPartial ? FeedModes.CONTINUED : 0)
+                        | burstFlag))
                 .putPrefix(prefix, 0, prefix.length);
         if (mark.position() < 0) {
             // The mark before the first record must be known, should that record's batch not arrive whole.

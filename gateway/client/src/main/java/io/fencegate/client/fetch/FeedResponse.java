@@ -1,6 +1,7 @@
 package io.fencegate.client.fetch;
 
 import io.fencegate.client.session.reader.FeedPosition.Mark;
+import io.fencegate.codecs.FeedModes;
 import io.fencegate.codecs.packed.FeedRecords;
 import io.fencegate.codecs.packed.PackedList;
 import io.fencegate.codecs.wire.FeedFetchedDecoder;
@@ -15,6 +16,7 @@ record FeedResponse(
         Mark mark,
         long positionEnd,
         boolean isPartial,
+        boolean hasMore,
         int count,
         DirectBuffer entries) {
     /** Decodes the body of a message, which starts after its header. Returns null if it is malformed. */
@@ -42,7 +44,8 @@ record FeedResponse(
                 verdict,
                 new Mark(fetched.position(), fetched.fingerprint()),
                 fetched.positionEnd(),
-                fetched.isPartial() != 0,
+                (fetched.flags() & FeedModes.PARTIAL) != 0,
+                (fetched.flags() & FeedModes.MORE) != 0,
                 count,
                 copy);
     }

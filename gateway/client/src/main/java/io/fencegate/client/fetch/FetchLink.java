@@ -44,7 +44,7 @@ public final class FetchLink implements AutoCloseable {
     private static final long RETRY_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Two of the longest responses, at Aeron's default MTU. Each read has only one on its way. */
+    /** Two of the longest responses, at Aeron's default MTU. */
     private static final int FRAGMENT_LIMIT = 100;
 
     private final Set<LinkRequest> requests = new LinkedHashSet<>();
@@ -362,9 +362,14 @@ public final class FetchLink implements AutoCloseable {
 
     /** Returns the request to which a response belongs, or null. */
     private LinkRequest take(final long id) {
-        final LinkRequest request = inFlight.remove(id);
+        return take(id, true);
+    }
+
+    /** The request stays in flight until its last response. */
+    private LinkRequest take(final long id, final boolean isLast) {
+        final LinkRequest request = isLast ? inFlight.remove(id) : inFlight.get(id);
         if (request != null) {
-            immediateCount -= request.isLongPoll ? 0 : 1;
+            immediateCount -= isLast && !request.isLongPoll ? 1 : 0;
             isEstablished = true;
             isTimeoutStale = true;
             timeout.onAnswered();
@@ -441,7 +446,7 @@ public final class FetchLink implements AutoCloseable {
 
         @Override
         public void onFeed(final FeedResponse response) {
-            if (!(take(response.correlationId()) instanceof FeedRequest request)) {
+            if (!(take(response.correlationId(), !response.hasMore()) instanceof FeedRequest request)) {
                 onUnreadable("unexpected=FeedFetched");
             } else if (request.link == FetchLink.this) {
                 afterResponse(request, request.onResponse(response), response.verdict());

@@ -13,17 +13,17 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One {@code FetchFeed}, from its arrival to its response. Its records continue exactly at the reader's position in the
+ * One {@code FetchFeed}, from its arrival to its last response. Its records continue exactly at the reader's position in the
  * reader's history, or it is refused.
  *
  * <p>The replay agent's thread; reused for later fetches of any connection.
  */
 final class FeedFetch extends PendingRead {
     /** A fetch that may wait collects records for this long, so that a feed at the end costs a writer few wake-ups. */
-    private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** It stops collecting at this many. */
-    private static final int LINGER_RECORDS = 512;
+    /** It stops collecting at this many, which is about a burst of small ones. */
+    private static final int LINGER_RECORDS = 4096;
 
     private final byte[] prefixBytes = new byte[WireLimits.NAME_LENGTH_MAX];
     private final UnsafeBuffer prefix = new UnsafeBuffer(0, 0);
@@ -38,6 +38,8 @@ final class FeedFetch extends PendingRead {
     private boolean isContinued;
     private boolean isLinearizable;
     private long lingerEndNs;
+    private int responsesLeft;
+    private boolean isInBurst;
 
     private FeedFetch(final ReadContext context) {
         super(context.newReadPoint());
@@ -77,6 +79,8 @@ final class FeedFetch extends PendingRead {
         partitionCount = decoder.partitionCount();
         isContinued = (decoder.flags() & FeedModes.CONTINUED) != 0;
         isLinearizable = (decoder.flags() & FeedModes.LINEARIZABLE) != 0 || position < 0;
+        responsesLeft = (decoder.flags() & FeedModes.BURST) != 0 && countMax > 0 ? FeedModes.BURST_RESPONSES_MAX : 1;
+        isInBurst = false;
         deadlineNs = nowNs + TimeUnit.MILLISECONDS.toNanos(decoder.waitMs());
         lingerEndNs = nowNs + LINGER_NS;
         if (decoder.waitMs() > 0) {
@@ -97,7 +101,7 @@ final class FeedFetch extends PendingRead {
     @Override
     Outcome respond(final long nowNs) {
         final JournalIndex index = context.source.index();
-        final boolean mayWait = countMax > 0 && nowNs - deadlineNs < 0;
+        final boolean mayWait = countMax > 0 && !isInBurst && nowNs - deadlineNs < 0;
         final long positionSpecial = position == FeedModes.POSITION_NEXT ? index.position() : index.positionStart();
         final long from = position < 0 ? positionSpecial : position;
         if (from < index.positionStart()) {
@@ -121,7 +125,7 @@ final class FeedFetch extends PendingRead {
     private Outcome read(final FeedScan scan, final boolean mayWait, final long nowNs) {
         final FeedPublisher publisher = context.feedPublisher;
         final JournalIndex index = context.source.index();
-        responseLength = publisher.response(correlationId, scan, prefix, countMax, isContinued);
+        responseLength = publisher.response(correlationId, scan, prefix, countMax, isContinued, responsesLeft > 1);
         lengthRead = scan.lengthRead();
         if (publisher.hasEntries() || countMax == 0 || scan.position() < index.position()) {
             return Outcome.ENCODED;
@@ -155,6 +159,21 @@ final class FeedFetch extends PendingRead {
     private Outcome refuse(final Verdict verdict) {
         responseLength = context.feedPublisher.refusal(correlationId, verdict);
         return Outcome.ENCODED;
+    }
+
+    /** The publisher and the scan still describe the response that was sent. */
+    @Override
+    boolean advance() {
+        final FeedPublisher publisher = context.feedPublisher;
+        if (publisher.hasMore()) {
+            position = context.feedScan().position();
+            fingerprint = context.feedScan().fingerprint();
+            isContinued = publisher.isPartial();
+            responsesLeft--;
+            // The next response does not wait, so that a burst never parks.
+            isInBurst = true;
+        }
+        return publisher.hasMore();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.fencegate.storage.replay;
 
+import io.fencegate.codecs.FeedModes;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.packed.FeedRecords;
 import io.fencegate.codecs.wire.FeedFetchedEncoder;
@@ -36,18 +37,25 @@ final class FeedPublisher {
     /** Whether the client has part of a batch, or only the name and principal of a record. */
     private boolean isPartial;
 
+    private boolean hasMore;
+
     FeedPublisher(final JournalIndex index, final UnsafeBuffer message) {
         this.index = index;
         this.message = message;
     }
 
-    /** Encodes the records of a scan's step, and returns the response's length. */
+    /**
+     * Encodes the records of a scan's step, and returns the response's length.
+     *
+     * @param mayContinue whether the request may get another response
+     */
     int response(
             final long correlationId,
             final FeedScan scan,
             final DirectBuffer prefix,
             final int countMax,
-            final boolean isContinued) {
+            final boolean isContinued,
+            final boolean mayContinue) {
         final long positionFrom = scan.position();
         end = RECORDS;
         isPartial = isContinued;
@@ -64,6 +72,7 @@ final class FeedPublisher {
                 throw e;
             }
         }
+        hasMore = mayContinue && scan.position() < index.position();
         return finish(correlationId, Verdict.FOUND, scan.position(), scan.fingerprint());
     }
 
@@ -102,9 +111,20 @@ final class FeedPublisher {
         return end > RECORDS;
     }
 
+    /** Returns whether the last response ends inside a batch. */
+    boolean isPartial() {
+        return isPartial;
+    }
+
+    /** Returns whether the last response announces another. */
+    boolean hasMore() {
+        return hasMore;
+    }
+
     int refusal(final long correlationId, final Verdict verdict) {
         end = RECORDS;
         isPartial = false;
+        hasMore = false;
         return finish(correlationId, verdict, verdict == Verdict.TRIMMED ? index.positionStart() : 0, 0);
     }
 
@@ -115,7 +135,7 @@ final class FeedPublisher {
                 .fingerprint(fingerprint)
                 .positionEnd(verdict == Verdict.FOUND ? index.position() : 0)
                 .verdict((short) verdict.code())
-                .isPartial((short) (isPartial ? 1 : 0));
+                .flags((short) ((isPartial ? FeedModes.PARTIAL : 0) | (hasMore ? FeedModes.MORE : 0)));
         message.putInt(RECORDS - Integer.BYTES, end - RECORDS, ByteOrder.LITTLE_ENDIAN);
         return end - WireLimits.HEADER_LENGTH;
     }

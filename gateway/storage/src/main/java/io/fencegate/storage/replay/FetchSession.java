@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import org.agrona.collections.ArrayListUtil;
 
 /**
- * A connection that is used for any number of fetches and lists. Each gets one response, in any order. A request is
+ * A connection that is used for any number of fetches and lists. They get their responses in any order. A request is
  * either ready, and tried in turn, or a parked fetch, which costs nothing until its record or its deadline comes.
  *
  * <p>The replay agent's thread; does not allocate per fetch after warm-up.
@@ -172,7 +172,11 @@ final class FetchSession implements ReaderProtocol {
         if (read.refusal != null && read.refusal != Verdict.UNSUPPORTED) {
             context.counters.countReplayRefused(read.refusal);
         }
-        read.release();
+        if (read.refusal == null && read.advance()) {
+            ready.add(read);
+        } else {
+            read.release();
+        }
     }
 
     /** Ends the connection after an invalid request, or one above the limit, once the earlier ones have responses. */

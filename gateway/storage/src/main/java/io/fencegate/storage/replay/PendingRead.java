@@ -50,6 +50,11 @@ abstract class PendingRead extends Waiters.Waiter {
     /** Encodes the refusal, and returns its length without the header. */
     abstract int encodeRefusal();
 
-    /** The response is sent, or the connection has ended. */
+    /** Called once a response is sent. Returns true if the request is to get another. */
+    boolean advance() {
+        return false;
+    }
+
+    /** The last response is sent, or the connection has ended. */
     abstract void release();
 }
