@@ -86,7 +86,8 @@ public final class LoginAuthenticator implements Authenticator {
             authenticate(session, NO_PRINCIPAL, nowMs);
         } else if (!attempt.hello.principal().isNamed()) {
             if (challenge(session, attempt, LoginChallenge.refused(LoginRefusal.LOGIN_REQUIRED), nowMs)) {
-                onRefused(LoginRefusal.LOGIN_REQUIRED, Principal.ANONYMOUS, nowMs);
+                // It has tried no login, and is not audited: each proxy checks in this way that the sequencer is up.
+                counters.onLoginRefused();
             }
         } else {
             final byte[] nonce = new byte[LoginHello.NONCE_LENGTH];

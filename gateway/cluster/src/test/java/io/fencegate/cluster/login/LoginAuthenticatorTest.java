@@ -146,12 +146,14 @@ class LoginAuthenticatorTest {
         authenticator.onChallengeResponse(1, NOTHING, 0);
         authenticator.onChallengedSession(anonymous, 0);
         assertEquals("rejected", anonymous.fate);
+        assertEquals(List.of(), logged, "a proxy's check of the servers is no failed login");
 
         final Client stranger = new Client(2, "");
         authenticator.onConnectRequest(2, NOTHING, 0);
         authenticator.onConnectedSession(stranger, 0);
         assertEquals("rejected", stranger.fate);
         assertEquals(2, counters.loginsRefused);
+        assertEquals(1, logged.size());
     }
 
     @Test
