@@ -34,6 +34,9 @@ final class FetchSession implements ReaderProtocol {
     /** Once its responses have read this many bytes in a duty cycle, the other connections are served. */
     private static final int READ_LENGTH_PER_CYCLE = 256 << 10;
 
+    /** A feed's burst may read this much. It is more than a step of the indexer, or the feed could not catch up. */
+    private static final int BURST_LENGTH_PER_CYCLE = 1 << 20;
+
     /** The least time between two searches for expired fetches. */
     private static final long EXPIRY_INTERVAL_NS = 10_000_000L;
 
@@ -115,7 +118,9 @@ final class FetchSession implements ReaderProtocol {
         int work = 0;
         long lengthRead = 0;
         int left = Math.min(ready.size(), RESPONSES_PER_CYCLE);
-        for (; left > 0 && lengthRead < READ_LENGTH_PER_CYCLE && connection.hasRoom(); left--) {
+        for (long lengthMax = READ_LENGTH_PER_CYCLE;
+                left > 0 && lengthRead < lengthMax && connection.hasRoom();
+                left--) {
             final PendingRead read = ready.remove();
             read.lengthRead = 0;
             final Outcome outcome = tryRespond(read, nowNs);
@@ -123,7 +128,13 @@ final class FetchSession implements ReaderProtocol {
             if (outcome == Outcome.PARKED) {
                 work++;
             } else if (outcome == Outcome.ENCODED && connection.trySend(read.responseLength)) {
-                onSent(read);
+                if (read.refusal == null && read.advance()) {
+                    ready.add(read);
+                    lengthMax = BURST_LENGTH_PER_CYCLE;
+                    left++;
+                } else {
+                    onSent(read);
+                }
                 work++;
             } else {
                 ready.add(read);
@@ -172,11 +183,7 @@ final class FetchSession implements ReaderProtocol {
         if (read.refusal != null && read.refusal != Verdict.UNSUPPORTED) {
             context.counters.countReplayRefused(read.refusal);
         }
-        if (read.refusal == null && read.advance()) {
-            ready.add(read);
-        } else {
-            read.release();
-        }
+        read.release();
     }
 
     /** Ends the connection after an invalid request, or one above the limit, once the earlier ones have responses. */
