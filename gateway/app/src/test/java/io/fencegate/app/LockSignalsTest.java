@@ -89,6 +89,9 @@ class LockSignalsTest {
                 assertEquals("TERM", lock.line());
                 assertNextSignalIsOurs(lock);
                 assertNextSignalIsOurs(lock);
+
+                lock.signal("TERM");
+                assertEquals("TERM", lock.line(), "a second one is meant to abort the job");
             } finally {
                 ProcessHandle.of(lock.pid()).stream()
                         .flatMap(ProcessHandle::descendants)

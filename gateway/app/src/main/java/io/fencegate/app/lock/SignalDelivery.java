@@ -2,6 +2,7 @@ package io.fencegate.app.lock;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +34,9 @@ final class SignalDelivery {
     private final Map<Integer, Long> witnessedNs = new HashMap<>();
     private final Map<Integer, Long> ownNs = new ConcurrentHashMap<>();
 
+    /** The signals whose last report has not yet been matched with one that lock got. */
+    private final Set<Integer> unclaimed = new HashSet<>();
+
     /** The processes that existed when the witness last reported SIGTERM. */
     private Set<ProcessHandle> runningAtSigterm = Set.of();
 
@@ -63,7 +67,7 @@ final class SignalDelivery {
             final Long sinceNs = requestedNs.get(signal);
             if (sinceNs != null && nowNs - sinceNs >= DELAY_NS) {
                 requestedNs.remove(signal);
-                if (!isSince(witnessedNs.get(signal), sinceNs) || !hasReached(signal, program.pid())) {
+                if (!claimReport(signal, sinceNs) || !hasReached(signal, program.pid())) {
                     send(signal, program);
                 }
             }
@@ -83,18 +87,26 @@ final class SignalDelivery {
 
     private void note(final List<Integer> witnessed) {
         witnessed.forEach(signal -> witnessedNs.put(signal, System.nanoTime()));
+        unclaimed.addAll(witnessed);
         if (witnessed.contains(SIGTERM)) {
             runningAtSigterm = ProcessHandle.current().descendants().collect(Collectors.toSet());
         }
     }
 
-    /** The supervisor is outside the group, so a signal that both it and the witness got was sent to every process. */
-    private boolean hasReached(final int signal, final long pid) {
-        return ProcessCalls.groupOf(pid) == group || isSince(ownNs.get(signal), witnessedNs.get(signal));
+    /** Returns whether the witness got the same signal. A report waits longer only for its first match, as lock may be slow. */
+    private boolean claimReport(final int signal, final long sinceNs) {
+        final long windowNs = unclaimed.remove(signal) ? SAME_SIGNAL_NS : DELAY_NS;
+        return isSince(witnessedNs.get(signal), sinceNs, windowNs);
     }
 
-    private static boolean isSince(final Long reportNs, final long otherReportNs) {
-        return reportNs != null && otherReportNs - reportNs < SAME_SIGNAL_NS;
+    /** The supervisor is outside the group, so a signal that both it and the witness got was sent to every process. */
+    private boolean hasReached(final int signal, final long pid) {
+        return ProcessCalls.groupOf(pid) == group
+                || isSince(ownNs.get(signal), witnessedNs.get(signal), SAME_SIGNAL_NS);
+    }
+
+    private static boolean isSince(final Long reportNs, final long otherReportNs, final long windowNs) {
+        return reportNs != null && otherReportNs - reportNs < windowNs;
     }
 
     private static void send(final int signal, final Process program) throws InterruptedException {
