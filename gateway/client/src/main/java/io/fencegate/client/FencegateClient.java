@@ -48,8 +48,10 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Verdict;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -92,6 +94,7 @@ public final class FencegateClient implements AutoCloseable {
 
     private final ReturnedOffsets returnedOffsets = new ReturnedOffsets();
     private final EarlyReads earlyReads = new EarlyReads();
+    private final Set<String> campaigns = new HashSet<>();
     private final ClientThread thread = new ClientThread();
     private final ClientConfig config;
     private final AeronLink link;
@@ -746,6 +749,11 @@ public final class FencegateClient implements AutoCloseable {
 
     ClientConfig config() {
         return config;
+    }
+
+    /** Returns the resources for which a log campaigns. */
+    Set<String> campaigns() {
+        return campaigns;
     }
 
     ClientThread thread() {

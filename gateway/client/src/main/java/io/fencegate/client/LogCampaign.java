@@ -18,6 +18,7 @@ import io.fencegate.client.lease.PendingHeal;
 import io.fencegate.client.lease.PendingLease;
 import io.fencegate.client.lease.PendingRelease;
 import io.fencegate.client.link.ClientLogger;
+import io.fencegate.client.link.OutOfMemory;
 import io.fencegate.client.log.LogListener;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterState;
@@ -92,6 +93,11 @@ final class LogCampaign {
     }
 
     void start(final Duration leaseTtl, final LogListener events) {
+        // Both would get the client's one lease, and each would release it under the other.
+        if (!client.campaigns().add(resource)) {
+            throw new IllegalStateException("Another log of this client campaigns for the resource: resource="
+                    + resource + ". Call its stepDown() first, or use another client.");
+        }
         ttl = leaseTtl;
         listener = events;
         resetLimits();
@@ -137,6 +143,9 @@ final class LogCampaign {
         final int before = replica.workCount();
         switch (stage) {
             case RELEASING -> {
+                if (keeper != null || acquire != null) {
+                    giveUpLock();
+                }
                 if ((release == null || release.isDone()) && System.nanoTime() - resumeNs >= 0) {
                     stage = Stage.CATCHING_UP;
                 }
@@ -222,6 +231,10 @@ final class LogCampaign {
     private int takeOver() {
         checkLeaseAndDeadline();
         final int workCount = tenure.poll();
+        if (stage != Stage.TAKING_OVER) {
+            // The state has stepped down.
+            return workCount;
+        }
         if (tenure.isLeading()) {
             resetLimits();
             stage = Stage.LEADING;
@@ -254,6 +267,11 @@ final class LogCampaign {
     }
 
     private void retryOrStop(final Throwable failure) {
+        if (replica.failure() == null && (failure instanceof OutOfMemoryError || OutOfMemory.isCauseOf(failure))) {
+            resumeNs = System.nanoTime() + SealRetry.PAUSE_NS;
+            giveUpLock();
+            LangUtil.rethrowUnchecked(failure);
+        }
         final boolean isRetried =
                 replica.failure() == null && failure instanceof FencegateException cause && mayPass(cause);
         if (!isRetried) {
@@ -298,6 +316,8 @@ final class LogCampaign {
 
     private int checkTenure() {
         if (tenure.isEnded()) {
+            // The cause may need memory.
+            keeper.close();
             return stepDown(endCause());
         }
         // The outcomes of its writes come first.
@@ -311,8 +331,11 @@ final class LogCampaign {
         if (replica.failure() != null) {
             throw replica.failure();
         }
-        giveUpLock();
-        listener.onStandby(cause);
+        try {
+            giveUpLock();
+        } finally {
+            listener.onStandby(cause);
+        }
         return 1;
     }
 
@@ -320,28 +343,31 @@ final class LogCampaign {
     void stop() {
         if (listener != null) {
             listener = null;
-            giveUpLock();
+            client.campaigns().remove(resource);
             gateway.requestSession(false);
+            giveUpLock();
         }
     }
 
+    /** Renewals stop first, because the other steps may run out of memory. The next poll then repeats those. */
     private void giveUpLock() {
         stage = Stage.RELEASING;
         tenure = null;
         heal = null;
+        if (keeper != null) {
+            keeper.close();
+        }
         replica.endCatchUp();
         log.endTenure();
         closeWriter();
-        final LeaseKeeper kept = keeper;
-        final PendingLease queued = acquire;
+        if (keeper != null && keeper.loss() == null && client.isOpen()) {
+            release = keeper.release();
+        }
         keeper = null;
+        if (acquire != null && client.isOpen()) {
+            client.leaseCalls().abandon(acquire);
+        }
         acquire = null;
-        if (kept != null && kept.loss() == null && client.isOpen()) {
-            release = kept.release();
-        }
-        if (queued != null && client.isOpen()) {
-            client.leaseCalls().abandon(queued);
-        }
     }
 
     private void closeWriter() {

@@ -74,12 +74,13 @@ public final class PolledLog implements AutoCloseable {
      * From now on, becomes the holder whenever it can get the lock. As this log and its client are polled, it catches up,
      * waits for the lock, takes over and renews the lease. If that fails in an outage, or the tenure ends, it starts
      * again. {@link #stepDown()} ends the campaign, and so does a refusal that {@link #poll} throws, such as of the login.
+     * An {@link OutOfMemoryError} outside the state is thrown too, but the campaign goes on.
      *
      * <p>The first wait in a process rehearses the take-over in memory, which allocates a few megabytes.
      *
      * @param ttl how long the lease outlives its last renewal, 50 ms to 24 h
      * @param listener receives the events, inside {@link #poll}
-     * @throws IllegalStateException if it campaigns already, is the holder, or is closed
+     * @throws IllegalStateException if it is the holder or is closed, or a log of its client campaigns for the resource
      */
     public void campaign(final Duration ttl, final LogListener listener) {
         replica.checkUsable();

@@ -16,6 +16,9 @@ import io.fencegate.client.error.StateFailedException;
 import io.fencegate.client.log.BufferState;
 import io.fencegate.client.log.LogListener;
 import io.fencegate.client.log.LogRecordView;
+import io.fencegate.client.log.LogState;
+import io.fencegate.client.takeover.LogSource;
+import io.fencegate.client.takeover.RecordFeed;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
@@ -23,11 +26,14 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -153,6 +159,101 @@ class PolledLogTest {
     }
 
     @Test
+    void aCampaignGoesOnAfterAFailedAllocation(final EmbeddedFencegate kit) throws Exception {
+        final Node node = new Node(kit.url(), "short");
+        final AtomicBoolean isHeapFull = failNewReads(node, false);
+        node.log.campaign(TTL, node);
+        assertThrows(OutOfMemoryError.class, () -> until(() -> false));
+
+        isHeapFull.set(false);
+        until(node.log::isHolder);
+    }
+
+    /** Giving up the lock fails too, because the log cannot follow again. */
+    @Test
+    void aTakeOverOnAFullHeapKeepsNoLeaseAndIsRepeated(final EmbeddedFencegate kit) throws Exception {
+        final Node first = lead(kit.url(), "full", TTL);
+        final Node second = new Node(kit.url(), "full");
+        second.log.campaign(Duration.ofSeconds(1), second);
+        until(() -> first.client.describe("full").waiters() == 1);
+        final AtomicBoolean isHeapFull = failNewReads(second, true);
+        first.log.stepDown();
+        assertThrows(OutOfMemoryError.class, () -> until(() -> false));
+
+        nodes.remove(second);
+        try {
+            until(() -> {
+                second.client.poll();
+                return !first.client.describe("full").isHeld();
+            });
+        } finally {
+            nodes.add(second);
+            isHeapFull.set(false);
+        }
+        until(second.log::isHolder);
+        second.appendUpTo(3);
+    }
+
+    @Test
+    void aClientHasOneCampaignForAResource(final EmbeddedFencegate kit) {
+        final Node holder = lead(kit.url(), "twice", TTL);
+        try (PolledLog other = holder.client.log("twice", LogState.ofText(text -> {}, Stream::empty, () -> {}))) {
+            final Exception refused = assertThrows(IllegalStateException.class, () -> other.campaign(TTL, holder));
+            assertTrue(refused.getMessage().startsWith("Another log of this client"), refused::getMessage);
+            other.stepDown();
+            assertThrows(IllegalStateException.class, () -> other.campaign(TTL, holder));
+            holder.appendUpTo(3);
+
+            holder.log.stepDown();
+            other.campaign(TTL, holder);
+            until(() -> {
+                other.poll();
+                return other.isHolder();
+            });
+        }
+    }
+
+    @Test
+    void aStateMayStepDownWhileItsTakeOverCatchesUp(final EmbeddedFencegate kit) throws Exception {
+        final Node first = lead(kit.url(), "resigned", TTL);
+        final Node second = standBy(kit.url(), "resigned", first);
+        // It does not follow any more, so only its take-over can read the next records.
+        final Object replica = field(second.log, "replica").get(second.log);
+        ((RecordFeed) field(replica, "following").get(replica)).close();
+        first.appendUpTo(10);
+        second.onApplied = second.log::stepDown;
+        first.log.stepDown();
+
+        until(() -> second.count == 10 && !first.client.describe("resigned").isHeld());
+        assertFalse(second.log.isHolder());
+        second.onApplied = () -> {};
+        second.log.campaign(TTL, second);
+        until(second.log::isHolder);
+        second.appendUpTo(20);
+    }
+
+    /** Returns a flag that is set. While it is, the log runs out of memory when it starts a read, or also a follow. */
+    private static AtomicBoolean failNewReads(final Node node, final boolean includesFollows) throws Exception {
+        final AtomicBoolean isHeapFull = new AtomicBoolean(true);
+        final Object replica = field(node.log, "replica").get(node.log);
+        final Object feeds = field(replica, "feeds").get(replica);
+        final LogSource source = (LogSource) field(feeds, "source").get(feeds);
+        field(feeds, "source").set(feeds, (LogSource) (request, isFollowing) -> {
+            if (isHeapFull.get() && (includesFollows || !isFollowing)) {
+                throw new OutOfMemoryError("thrown by the test");
+            }
+            return source.start(request, isFollowing);
+        });
+        return isHeapFull;
+    }
+
+    private static Field field(final Object owner, final String name) throws NoSuchFieldException {
+        final Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+
+    @Test
     void withoutACampaignPollThrowsTheFailureOfAnOffer(final EmbeddedFencegate kit) {
         final Node holder = new Node(kit.url(), "manual");
         holder.log.takeOver(
@@ -231,6 +332,7 @@ class PolledLogTest {
         private long offered;
         private long token;
         private int padding;
+        private Runnable onApplied = () -> {};
 
         Node(final String url, final String name) {
             client = FencegateClient.connect(url);
@@ -260,6 +362,7 @@ class PolledLogTest {
             if (applied.payload().getLong(0) != ++count) {
                 throw new IllegalStateException("expected " + count + " at offset " + applied.offset());
             }
+            onApplied.run();
         }
 
         @Override
