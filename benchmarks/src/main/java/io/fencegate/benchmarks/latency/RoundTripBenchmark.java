@@ -129,10 +129,11 @@ public final class RoundTripBenchmark implements Benchmark {
     private Counted block(final Run run, final SystemUnderTest subject, final Allocations allocations)
             throws Exception {
         final LoadDriver driver = run.idling().driver(subject, Pace.BACK_TO_BACK, () -> false);
+        final int messages = messages(run);
         subject.resume();
-        driver.runIn(messages(run), BLOCK_MAX_NS);
+        driver.runIn(messages, BLOCK_MAX_NS);
         allocations.begin();
-        driver.run(messages(run), BLOCK_MAX_NS);
+        driver.run(messages, BLOCK_MAX_NS);
         allocations.end();
         subject.pause();
         final Block block = driver.result();
