@@ -198,7 +198,9 @@ export class Locks {
           throw acquire.taken();
         }
       } catch (error) {
-        if (hasEnded || exchange.sentAt === 0) {
+        // A cancellation needs the same right, and the server would log a second refusal.
+        const isForbidden = hasVerdict(error, "NOT_ALLOWED") && !exchange.wasRepeated;
+        if (hasEnded || isForbidden || exchange.sentAt === 0) {
           giveBack();
           throw error;
         }

@@ -131,6 +131,8 @@ class Acquirer:
                     # Only failures in quick succession count, so that a standby outlasts any number of outages.
                     failures = failures + 1 if monotonic() - started_at < self._pool.timeout else 1
                     if error.verdict not in _STARTS_AGAIN or failures == _STARTS_MAX:
+                        # A cancellation needs the same right, and the server would log a second refusal.
+                        is_refused = error.verdict == "NOT_ALLOWED" and not exchange.was_repeated
                         raise
                     continue
                 if wait < TIME_MAX:
