@@ -201,9 +201,14 @@ public final class CredentialsCommand implements Callable<Integer> {
         try {
             return rights.change(file, access -> dropEarlierRules(principal, access));
         } catch (final CommandException failed) {
-            terminal.printNotice("an earlier principal of this name was removed, and its access rules must be deleted"
+            final String advice = "an earlier principal of this name was removed, and its access rules must be deleted"
                     + " first; pass --config or --url. If there is no sequencer, delete " + UsedNames.markOf(name)
-                    + " from the line '" + UsedNames.START + "' of " + file);
+                    + " from the line '" + UsedNames.START + "' of " + file;
+            if (failed.exitCode() == ExitCode.NOT_REACHABLE && sequencerOption().isEmpty()) {
+                // Only the default directory was tried, so the failure says nothing about the user's servers.
+                throw new CommandException(failed.exitCode(), advice);
+            }
+            terminal.printNotice(advice);
             throw failed;
         }
     }
