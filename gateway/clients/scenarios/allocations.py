@@ -214,7 +214,7 @@ class Sweep:
         assert bystander.reports == 1, f"{bystander.held} has {bystander.reports} reports"
 
     def _is_free(self, name: str) -> bool:
-        return not any(self._observer.holder(f"{name}/{suffix}") for suffix in ("0", "1", "~1.0"))
+        return not any(self._observer.holder(f"{name}/{suffix}") for suffix in ("0", "1", "~001000"))
 
     async def _until(self, condition: Callable[[], object], failure: str) -> None:
         end = time.monotonic() + WAIT

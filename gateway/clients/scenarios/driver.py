@@ -125,9 +125,10 @@ class Sync:
         acquires: dict[str, Callable[[], object]] = {
             "lock": lambda: self.gate.lock(f"{name}/0"),
             "set": lambda: self.gate.lock_all([name, f"{name}/0"]),
-            "permit": self.gate.semaphore(name, 1).acquire,
+            "permit": self.gate.semaphore(name, 2).acquire,
+            "change": self.gate.semaphore(name, 1).change_permits,
         }
-        with self.gate.semaphore(name, 1).acquire():
+        with self.gate.semaphore(name, 2).acquire(), self.gate.semaphore(name, 2).acquire():
             acquires[inner]()
 
     def leases(self, name: str) -> list[str]:
@@ -383,9 +384,10 @@ class Async:
         acquires: dict[str, Callable[[], Awaitable[object]]] = {
             "lock": lambda: self.gate.acquire(f"{name}/0"),
             "set": lambda: self.gate.acquire_all([name, f"{name}/0"]),
-            "permit": self.gate.semaphore(name, 1).acquire,
+            "permit": self.gate.semaphore(name, 2).acquire,
+            "change": self.gate.semaphore(name, 1).change_permits,
         }
-        async with self.gate.semaphore(name, 1).permit():
+        async with self.gate.semaphore(name, 2).permit(), self.gate.semaphore(name, 2).permit():
             await acquires[inner]()
 
     async def leases(self, name: str) -> list[str]:

@@ -4,8 +4,10 @@ import itertools
 import secrets
 import socket
 import time
+from contextlib import suppress
 from typing import Any
 
+import redis
 from client import KINDS, TIMEOUT, Client
 from harness import TTL, Run, equal, heavy_scenario, scenario, scenario_with
 from servers import Hosts, until
@@ -115,7 +117,8 @@ def idle_semaphore_leaves_nothing(run: Run) -> None:
         equal([client.call("permit", name, permits=permits) for _ in range(2)], [0, 1])
         equal(client.error("permit", name, permits=1), "PermitsMismatch")
         equal(
-            client.call("leases", f"{name}/"), [f"{name}/{each}" for each in (0, 1, f"~{permits}.0", f"~{permits}.1")]
+            client.call("leases", f"{name}/"),
+            [f"{name}/{each}" for each in (0, 1, f"~00{permits}000", f"~00{permits}001")],
         )
         for slot in (0, 1):
             client.call("release", f"{name}/{slot}")
@@ -125,6 +128,22 @@ def idle_semaphore_leaves_nothing(run: Run) -> None:
     equal([client.call("permit", name, permits=2) for _ in range(2)], [0, 1])
     equal(client.error("change_permits", name, permits=1, timeout=0.1), "LockTaken")
     equal(client.call("last", f"{name}/permits"), "permits=1 slots=2")
+
+
+@scenario
+def first_reduction_fences_former_holders(run: Run) -> None:
+    client, raw = run.client(), run.servers.raw
+    claimed, written = f"{run.name}/claimed".ljust(120, "n"), f"{run.name}/written"
+    client.call("permit", claimed, permits=3)
+    for name in (claimed, written):
+        ticket = raw.execute_command("FG.ACQUIRE", f"{name}/2", 60_000)[0]
+        if name == written:
+            raw.execute_command("FG.APPEND", ticket, "*", "early")
+        raw.execute_command("FG.RELEASE", ticket)
+        client.call("change_permits", name, permits=1)
+        with suppress(redis.ResponseError):
+            raw.execute_command("FG.APPEND", ticket, "*", "late")
+        equal(client.call("last", f"{name}/2"), "early" if name == written else None)
 
 
 @heavy_scenario
@@ -140,7 +159,8 @@ def leases_of_several_pages(run: Run) -> None:
 @scenario
 def no_call_waits_for_its_own_caller(run: Run) -> None:
     client = run.client(f"{run.servers.url()}&timeout=3s")
-    for call in [client.start("nest", f"{run.name}/{each}", inner=each) for each in ("lock", "set", "permit")]:
+    inners = ("lock", "set", "permit", "change")
+    for call in [client.start("nest", f"{run.name}/{each}", inner=each) for each in inners]:
         equal(client.failure(call), "Other")
         assert "itself" in client.last_message or "its own" in client.last_message, client.last_message
     until(lambda: not client.call("leases", f"{run.name}/"), timeout=5)
@@ -167,8 +187,11 @@ def unreachable_and_revoked_slots(run: Run) -> None:
     relay.unreachable = f"{name}/0".encode()
     equal(client.call("permit", name, permits=2), 1)
     equal(client.error("permit", name, permits=2, timeout=0.2), "Unreachable")
-    run.servers.raw.execute_command("FG.RELEASE", relay.ticket, "AFTER", 1)
+    run.servers.raw.execute_command("FG.RELEASE", relay.earlier_ticket, "AFTER", 1)  # The latest is the claim's.
     equal(client.call("permit", name, permits=2), 1)  # This gate still believes that it holds the slot.
+
+    relay.unreachable = f"{name}/claim/~001000".encode()
+    equal(client.call("permit", f"{name}/claim", permits=1), 0)
 
 
 @scenario
@@ -181,8 +204,7 @@ def number_of_permits_changes(run: Run) -> None:
     await_queued(run, name, 2)
     client.call("change_permits", name, permits=3)
     equal(sorted(client.result(wait) for wait in waits), [1, 2])
-    equal(client.error("permit", name, permits=1, timeout=0), "LockTaken")
-    equal(client.error("permit", name, permits=4, timeout=0), "PermitsMismatch")
+    equal({client.error("permit", name, permits=other, timeout=0) for other in (1, 4)}, {"PermitsMismatch"})
 
     wait = client.start("permit", name, permits=3)
     await_queued(run, name, 1)

@@ -49,6 +49,7 @@ class Relay:
         self.blocks: dict[str, int] = {}  # The latest BLOCK for each name, in milliseconds.
         self.refusals = 0
         self.ticket = b""  # Of the latest grant.
+        self.earlier_ticket = b""  # Of the grant before that.
         self.dropped_replies: list[bytes] = []
         self.delayed_replies: list[bytes] = []
         self.connections: list[asyncio.StreamWriter] = []
@@ -179,7 +180,7 @@ class Link:
             if not reply.cancelled():
                 reply.set_result(data)
             if command == b"FG.ACQUIRE" and isinstance(value, list) and value:
-                relay.ticket = value[0]
+                relay.earlier_ticket, relay.ticket = relay.ticket, value[0]
             if command in relay.losses:
                 relay.losses.remove(command)
                 raise EOFError

@@ -85,7 +85,7 @@ export class Gate {
 
   /**
    * Returns a semaphore with 1 to 1,000 permits, which are the locks `name/0`, `name/1` and so on. The name has at most
-   * 120 bytes. All callers give the same number, unless a higher one is stored.
+   * 120 bytes. All callers must give the same number.
    */
   semaphore(name: string, permits: number, options: Pick<LockOptions, "ttlMs"> = {}): Semaphore {
     checkOptions(options, "ttlMs");

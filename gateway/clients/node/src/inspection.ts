@@ -43,7 +43,11 @@ export async function readPages(
 }
 
 export function leaseOf(fields: Fields): [name: string, holder: Holder] {
-  return [textsOf(fields).resource ?? "", holderOf(fields)];
+  return [nameOf(fields), holderOf(fields)];
+}
+
+export function nameOf(fields: Fields): string {
+  return textsOf(fields).resource ?? "";
 }
 
 export function holderOf(fields: Fields): Holder {

@@ -66,6 +66,7 @@ export class Lanes {
       case "FG.READ":
       case "FG.FEED":
       case "FG.GET":
+      case "FG.LIST":
         return this.#read;
       default:
         return this.acquire;

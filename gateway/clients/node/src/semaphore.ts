@@ -40,8 +40,7 @@ export class Semaphore {
 
   /**
    * Waits behind earlier callers for whichever slot is free first, and fences its earlier holders. It fails with
-   * `LockTakenError` in time, and with `PermitsMismatchError` if its holders gave another number of permits, or a
-   * lower one is stored.
+   * `LockTakenError` in time, and with `PermitsMismatchError` if the semaphore has another number of permits.
    */
   async acquire(options?: WaitOptions): Promise<Permit> {
     return this.#acquire(options, false);
@@ -54,8 +53,8 @@ export class Semaphore {
   }
 
   /**
-   * Stores this object's number of permits as the semaphore's. Callers with a lower number then use it, and those with
-   * a higher one get `PermitsMismatchError`.
+   * Stores this object's number of permits as the semaphore's. Waiters and objects that have been used follow an
+   * increase. Others with another number get `PermitsMismatchError`.
    * A reduction waits for the holders of the removed slots. If that ends with `LockTakenError`, call it again.
    */
   async changePermits(options?: WaitOptions): Promise<void> {

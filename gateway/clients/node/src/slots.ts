@@ -1,14 +1,14 @@
 // A semaphore on ordinary locks. Java and Python follow the same steps, so all three exclude each other.
 // A permit is the lock NAME/<slot>. The holder of NAME/queue is the first waiter, and alone watches the slots.
 // After a change, the last record of NAME/permits has the number of permits, and of the slots that may still be held.
-// Until then each holder claims its number with the lock NAME/~<number>.<index>.
+// Until then each holder claims its number with a lock such as NAME/~008003.
 import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Cancellation } from "./cancellation.js";
 import { InvalidRequestError, LockTakenError, PermitsMismatchError, UnreachableError } from "./errors.js";
 import { Exchange } from "./exchange.js";
 import type { HeldLock, Permit } from "./held.js";
-import { readPages, waiterOf } from "./inspection.js";
+import { nameOf, readPages, waiterOf } from "./inspection.js";
 import type { AcquireOptions, Locks } from "./locks.js";
 import type { Pool } from "./pool.js";
 import type { Words } from "./resp.js";
@@ -20,6 +20,8 @@ export const PERMITS_MAX = 1000;
 const BRIEF_TTL_MAX_MS = 10_000;
 const SHORT_WAIT_MS = 100;
 const FIRST_TRIES = 4;
+/** How long a caller that agrees with some holders waits for another number's claim to end. */
+const DISPUTE_MS = 1000;
 const LOOK_MAX_MS = 10_000;
 const LOOK_MS_PER_WAITER = 2;
 const RECORD = /^permits=([1-9]\d{0,3}) slots=([1-9]\d{0,3})$/;
@@ -74,6 +76,7 @@ export class SlotsCall {
           void discard(permit);
         }
       }
+      await this.#check();
     }
   }
 
@@ -81,7 +84,8 @@ export class SlotsCall {
     const { permits, ttlMs } = this.slots;
     const held = await this.#lock("permits", { ttlMs });
     try {
-      const before = Math.max(permits, (await this.#readCounts())?.slots ?? 0, await this.#slotsInUse());
+      const known = (await this.#readCounts())?.slots ?? (await this.#slotsUsed());
+      const before = Math.max(permits, known, await this.#slotsInUse());
       await this.#writeCounts(held, before);
       // A caller that found no record may have taken a higher slot since.
       const slots = Math.max(before, await this.#slotsInUse());
@@ -263,37 +267,57 @@ export class SlotsCall {
     return slots;
   }
 
+  /** Without a stored number, the claims and the logs show which slots an expired holder may still write to. */
+  async #slotsUsed(): Promise<number> {
+    const prefix = `${this.slots.name}/`;
+    const claimed = await this.#claims();
+    const logs = new Set((await readPages(["FG.LIST", prefix], (words) => this.#send(words))).map(nameOf));
+    let slots = PERMITS_MAX;
+    while (slots > 0 && !logs.has(`${prefix}${slots - 1}`)) {
+      slots--;
+    }
+    return Math.max(slots, ...claimed);
+  }
+
   async #check(): Promise<void> {
-    if (!(await this.#follow())) {
-      await this.#checkClaims();
+    const end = now() + DISPUTE_MS;
+    while (!(await this.#follow())) {
+      const claimed = await this.#claims();
+      const other = claimed.find((permits) => permits !== this.slots.permits);
+      if (other === undefined) {
+        break;
+      }
+      if (!claimed.includes(this.slots.permits) || now() >= end) {
+        throw this.#mismatch(other);
+      }
+      await this.cancellation.race(sleep(SHORT_WAIT_MS, undefined, { ref: false }));
     }
     this.slots.isChecked = true;
   }
 
-  /** Returns false if a reduction has removed the slot. */
+  /** Returns false if a reduction has removed the slot, or another number is claimed. */
   async #admit(permit: Permit): Promise<boolean> {
     const counts = await this.#follow();
     if (permit.slot >= (counts ?? this.slots).permits) {
       return false;
     }
-    if (!counts) {
-      permit.attach(await this.#claim(permit.slot));
-      await this.#checkClaims(); // Of two callers that disagree, at least one sees the other's claim.
+    if (counts) {
+      return true;
     }
-    return true;
+    permit.attach(await this.#claim(permit.slot));
+    // Of two callers that disagree, at least one sees the other's claim.
+    return (await this.#claims()).every((permits) => permits === this.slots.permits);
   }
 
+  /** The slot's previous holder may still have its claim, and a claim's partition may be down. */
   async #claim(slot: number): Promise<HeldLock> {
-    const { permits } = this.slots;
-    for (let index = slot; ;) {
+    for (let index = slot, outages = 0; ; index += PERMITS_MAX) {
       try {
-        return await this.#try(`~${permits}.${index}`, this.isForJob);
+        return await this.#try(`~${hex(this.slots.permits)}${hex(index)}`, this.isForJob);
       } catch (error) {
-        if (error instanceof LockTakenError) {
-          index += permits; // The slot's previous holder still has its claim.
-        } else if (error instanceof UnreachableError && !this.wait.isOver()) {
+        if (error instanceof UnreachableError && (this.wait.isTry ? ++outages < FIRST_TRIES : !this.wait.isOver())) {
           await this.#pause();
-        } else {
+        } else if (!(error instanceof LockTakenError)) {
           throw error;
         }
       }
@@ -303,19 +327,15 @@ export class SlotsCall {
   async #follow(): Promise<Counts | undefined> {
     const counts = await this.#readCounts();
     const { permits } = counts ?? this.slots;
-    if (permits < this.slots.permits) {
+    if (permits < this.slots.permits || (permits > this.slots.permits && !this.slots.isChecked)) {
       throw this.#mismatch(permits);
     }
     this.slots.current = permits;
     return counts;
   }
 
-  async #checkClaims(): Promise<void> {
-    const claimed = await this.#send<number[]>(["FG.CLAIMS", this.slots.name]);
-    const other = claimed.find((permits) => permits !== this.slots.permits);
-    if (other) {
-      throw this.#mismatch(other);
-    }
+  #claims(): Promise<number[]> {
+    return this.#send(["FG.CLAIMS", this.slots.name]);
   }
 
   #mismatch(permits: number): PermitsMismatchError {
@@ -361,6 +381,10 @@ export class SlotsCall {
     const options = { deadline: this.wait.deadline, cancellation: this.cancellation };
     return new Exchange(this.slots.pool, options).send(words, blockMs);
   }
+}
+
+function hex(value: number): string {
+  return (value & 0xfff).toString(16).padStart(3, "0");
 }
 
 function discard(held: HeldLock): Promise<void> {

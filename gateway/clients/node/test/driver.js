@@ -74,9 +74,10 @@ const operations = {
     const acquires = {
       lock: () => gate.lock(`${name}/0`),
       set: () => gate.lockAll([name, `${name}/0`]),
-      permit: () => gate.semaphore(name, 1).acquire(),
+      permit: () => gate.semaphore(name, 2).acquire(),
+      change: () => gate.semaphore(name, 1).changePermits(),
     };
-    return gate.semaphore(name, 1).withPermit(acquires[inner]);
+    return gate.semaphore(name, 2).withPermit(() => gate.semaphore(name, 2).withPermit(acquires[inner]));
   },
   leases: async ({ name }) => [...(await gate.leases(name)).keys()],
   write_member: ({ name, member, payload }) => sets.get(name).get(member).write(payload),

@@ -77,7 +77,7 @@ class Pool:
                 Lane("leases", 128),
             ),
             **dict.fromkeys(("FG.APPEND", "FG.TRIM", "FG.DELETE"), Lane("records", 128)),
-            **dict.fromkeys(("FG.READ", "FG.FEED", "FG.GET"), Lane("records", 32)),
+            **dict.fromkeys(("FG.READ", "FG.FEED", "FG.GET", "FG.LIST"), Lane("records", 32)),
         }
         self.former = FormerConnection()
         self._reactor = reactor

@@ -122,6 +122,11 @@ def leases(pool: Pool, prefix: str) -> Operation[dict[str, Holder]]:
     return {fields["resource"]: _holder(fields) for fields in entries}
 
 
+def resources(pool: Pool, prefix: str, deadline: float | None) -> Operation[set[str]]:
+    entries = yield from _pages(partial(Exchange, pool, deadline), "FG.LIST", (prefix, "COUNT", PAGE_COUNT), math.inf)
+    return {fields["resource"] for fields in entries}
+
+
 def waiters(pool: Pool, name: str, enough: float = math.inf, deadline: float | None = None) -> Operation[list[Waiter]]:
     entries = yield from _pages(partial(Exchange, pool, deadline), "FG.WAITERS", (name,), enough)
     return [

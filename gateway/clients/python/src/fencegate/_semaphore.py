@@ -2,7 +2,7 @@
 
 A permit is the lock `NAME/<slot>`. The holder of `NAME/queue` is the first waiter, and alone watches the slots.
 After a change, the last record of `NAME/permits` has the number of permits, and of the slots that may still be held.
-Until then each holder claims its number with the lock `NAME/~<number>.<index>`.
+Until then each holder claims its number with a lock such as `NAME/~008003`.
 """
 
 import math
@@ -17,7 +17,7 @@ from ._client import Call, Client, Clients
 from ._errors import InvalidRequest, LockTaken, PermitsMismatch, Unreachable
 from ._exchange import Exchange
 from ._lease import Lease
-from ._nesting import is_own
+from ._nesting import is_own, refuse_own
 from ._pool import jitter
 from ._request import TTL_MIN, LockRequest, Wait, check_seconds
 from ._tasks import Event, Operation
@@ -27,6 +27,7 @@ _NAME_LENGTH_MAX = 120
 _BRIEF_TTL_MAX = 10  # For the locks that delay all other callers if their holder dies.
 _SHORT_WAIT = 0.1
 _FIRST_TRIES = 4
+_DISPUTE = 1  # How long a caller that agrees with some holders waits for another number's claim to end.
 _LOOK_MAX = 10
 _LOOK_PER_WAITER = 0.002
 _RECORD = re.compile(rb"permits=([1-9]\d{0,3}) slots=([1-9]\d{0,3})")
@@ -78,6 +79,7 @@ class BaseSemaphore:
         return Call(client.locks.until_closed(acquire), undo=lambda grant: client.locks.discard(grant.lease))
 
     def _change_permits(self, client: Client, timeout: float | None) -> Call[None]:
+        refuse_own(client.pool, (f"{self.name}/{slot}" for slot in range(self.permits, _PERMITS_MAX)), timeout)
         return Call(client.locks.until_closed(_Steps(self, client, Wait(timeout)).change_permits()))
 
 
@@ -110,12 +112,14 @@ class _Steps:
                 self._locks.discard(grant.lease)
                 raise
             self._locks.discard(grant.lease)
+            yield from self._check()
 
     def change_permits(self) -> Operation[None]:
         lease = yield from self._locks.acquire(self._wait.request(self._counts_name, self._ttl))
         try:
             counts = yield from self._read_counts()
-            before = max(self._permits, counts.slots if counts else 0, (yield from self._slots_in_use()))
+            known = counts.slots if counts else (yield from self._slots_used())
+            before = max(self._permits, known, (yield from self._slots_in_use()))
             yield from self._write_counts(lease, before)
             # A caller that found no record may have taken a higher slot since.
             for slot in range(self._permits, max(before, (yield from self._slots_in_use()))):
@@ -249,44 +253,56 @@ class _Steps:
         _, free = yield from self._send("FG.FREE", self._name, _PERMITS_MAX)
         return 1 + max(set(range(_PERMITS_MAX)).difference(free), default=-1)
 
+    def _slots_used(self) -> Operation[int]:
+        """Without a stored number, the claims and the logs show which slots an expired holder may still write to."""
+        claimed: list[int] = yield from self._send("FG.CLAIMS", self._name)
+        logs = yield from _reads.resources(self._pool, f"{self._name}/", self._wait.deadline)
+        return max([0, *claimed, *(slot + 1 for slot in range(_PERMITS_MAX) if f"{self._name}/{slot}" in logs)])
+
     def _check(self) -> Operation[None]:
-        if not (yield from self._follow()):
-            yield from self._check_claims()
+        end = monotonic() + _DISPUTE
+        while not (yield from self._follow()):
+            claimed = yield from self._send("FG.CLAIMS", self._name)
+            if not (others := set(claimed) - {self._permits}):
+                break
+            if self._permits not in claimed or monotonic() >= end:
+                raise self._mismatch(min(others))
+            yield Event(), monotonic() + _SHORT_WAIT
         self._semaphore._is_checked = True
 
     def _admit(self, grant: Grant) -> Operation[bool]:
-        """Returns False if a reduction has removed the slot."""
+        """Returns False if a reduction has removed the slot, or another number is claimed."""
         counts = yield from self._follow()
         if grant.slot >= (counts.permits if counts else self._permits):
             return False
-        if not counts:
-            grant.lease.claim = yield from self._claim(grant.slot)
-            yield from self._check_claims()  # Of two callers that disagree, at least one sees the other's claim.
-        return True
+        if counts:
+            return True
+        grant.lease.claim = yield from self._claim(grant.slot)
+        # Of two callers that disagree, at least one sees the other's claim.
+        return set((yield from self._send("FG.CLAIMS", self._name))) <= {self._permits}
 
     def _claim(self, index: int) -> Operation[Lease]:
+        """The slot's previous holder may still have its claim, and a claim's partition may be down."""
+        outages = 0
         while True:
             try:
-                return (yield from self._try(f"~{self._permits}.{index}"))
+                return (yield from self._try(f"~{self._permits:03x}{index & 0xFFF:03x}"))
             except LockTaken:
-                index += self._permits  # The slot's previous holder still has its claim.
+                pass
             except Unreachable:
-                if self._wait.is_over:
+                outages += 1
+                if self._wait.is_over and (outages == _FIRST_TRIES or not self._wait.is_try):
                     raise
                 yield Event(), monotonic() + min(_SHORT_WAIT, self._wait.rest)
+            index += _PERMITS_MAX
 
     def _follow(self) -> Operation[_Counts | None]:
         counts = yield from self._read_counts()
         permits = counts.permits if counts else self._permits
-        if permits < self._permits:
+        if permits < self._permits or (permits > self._permits and not self._semaphore._is_checked):
             raise self._mismatch(permits)
         self._semaphore._current = permits
         return counts
-
-    def _check_claims(self) -> Operation[None]:
-        for claimed in (yield from self._send("FG.CLAIMS", self._name)):
-            if claimed != self._permits:
-                raise self._mismatch(claimed)
 
     def _mismatch(self, permits: int) -> PermitsMismatch:
         self._semaphore._is_checked = False

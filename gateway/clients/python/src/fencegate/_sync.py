@@ -125,7 +125,7 @@ class Semaphore(BaseSemaphore):
         """Waits behind earlier callers for whichever slot is free first, and fences its earlier holders.
 
         Raises `LockTaken` after `timeout`, which may be 0. Without one, it also waits through outages.
-        Raises `PermitsMismatch` if its holders gave another number of permits, or a lower one is stored.
+        Raises `PermitsMismatch` if the semaphore has another number of permits.
         """
         client = self._clients.get()
         return client.acquire(self._acquire(client, timeout), Permit)
@@ -133,7 +133,7 @@ class Semaphore(BaseSemaphore):
     def change_permits(self, *, timeout: float | None = None) -> None:
         """Stores this object's number of permits as the semaphore's.
 
-        Callers with a lower number then use it, and those with a higher one get `PermitsMismatch`.
+        Waiters and objects that have been used follow an increase. Others with another number get `PermitsMismatch`.
         A reduction waits for the holders of the removed slots. After `LockTaken` at the `timeout`, call it again.
         """
         client = self._clients.get()
@@ -181,7 +181,7 @@ class Gate:
     def semaphore(self, name: str, permits: int, *, ttl: float | None = None) -> Semaphore:
         """Returns a semaphore with 1 to 1,000 permits, which are the locks `name/0`, `name/1` and so on.
 
-        The name has at most 120 bytes. All callers give the same number, unless a higher one is stored.
+        The name has at most 120 bytes. All callers must give the same number.
         """
         return Semaphore(self._clients, name, permits, ttl)
 

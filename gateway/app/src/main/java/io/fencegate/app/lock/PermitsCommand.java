@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
         name = "permits",
         description = {
             "Show or change a semaphore's number of permits.",
-            "A change is stored. Callers that give a lower number then use the stored one, and those that give a higher"
-                    + " number get an error, also if they are waiting. A reduction waits until each slot that it removes has been released, and fences its holder."
+            "An increase lets the waiters in. Otherwise callers that give another number get an error after a change. A"
+                    + " reduction waits until each slot that it removes has been released, and fences its holder."
         },
         footer = {
             "",

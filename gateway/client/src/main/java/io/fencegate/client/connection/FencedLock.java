@@ -225,6 +225,11 @@ public class FencedLock implements Lock {
         return "FencedLock[" + NameText.printable(name) + "]";
     }
 
+    /** Returns the same lock as a set takes it from a thread that does not hold it. */
+    final FencedMutex asMember() {
+        return new FencedMutex(locks, queries, LockRequest.member(name, request.ttl()));
+    }
+
     /** Unlike {@link #held()}, it creates no handle, which would keep the lock of a thread that has ended. */
     final Tenure tenure() {
         final Tenure current = locks.ofCurrentThread(name);

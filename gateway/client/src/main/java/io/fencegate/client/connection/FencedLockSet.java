@@ -18,8 +18,8 @@ import java.util.function.Function;
  * Several locks that are acquired together, all or none. Every client takes them in the same order, that of their names'
  * UTF-8 bytes, so sets cannot deadlock each other. Writes to different names are not atomic.
  *
- * <p>Each name is a {@link FencedLock}, whose exceptions an acquire throws. So the set is reentrant: it adds a hold to each
- * lock that the thread already has. Thread-safe.
+ * <p>A set adds a hold to each {@link FencedLock} that the thread already has. Every other name is a {@link FencedMutex},
+ * whose exceptions an acquire throws, so a set can be handed to another thread. Thread-safe.
  */
 public final class FencedLockSet {
     private static final int NAMES_MAX = 1000;
@@ -50,8 +50,8 @@ public final class FencedLockSet {
      * Waits for all locks, also through a sequencer outage.
      *
      * @return a handle that releases them when it is closed
-     * @throws IllegalStateException if this thread already holds one of the names, and an earlier one stays taken for the
-     *     connection's timeout; its holder may be waiting for this thread
+     * @throws IllegalStateException if the call may be waiting for its own thread: for 5 s for a name in an earlier set
+     *     that no other thread has used, or for the connection's timeout for a name before a lock that the thread holds
      * @throws InterruptedException if the thread is interrupted; no lease is left behind
      */
     public HeldLockSet acquire() throws InterruptedException {
@@ -90,9 +90,8 @@ public final class FencedLockSet {
             try {
                 final int lastOwn = lastOwn();
                 for (final FencedLock lock : members) {
-                    final Optional<HeldLock> next = held.size() < lastOwn && deadline.waitNs() == Long.MAX_VALUE
-                            ? Optional.of(acquireOutOfOrder(lock, members.get(lastOwn)))
-                            : lock.tryAcquire(deadline.remaining());
+                    final Optional<HeldLock> next =
+                            acquireOne(lock, held.size() < lastOwn ? members.get(lastOwn) : null, deadline);
                     if (next.isEmpty()) {
                         return Optional.empty();
                     }
@@ -126,10 +125,22 @@ public final class FencedLockSet {
         return index;
     }
 
-    private HeldLock acquireOutOfOrder(final FencedLock lock, final FencedLock own) throws InterruptedException {
-        return lock.tryAcquire(outOfOrderWait)
+    /** {@code laterOwn} is a later lock of the set that this thread already holds, or null. */
+    private Optional<HeldLock> acquireOne(final FencedLock lock, final FencedLock laterOwn, final Deadline deadline)
+            throws InterruptedException {
+        if (lock.holdCount() > 0) {
+            return lock.tryAcquire(deadline.remaining());
+        }
+        final FencedMutex mutex = lock.asMember();
+        if (deadline.waitNs() < Long.MAX_VALUE) {
+            return mutex.tryAcquire(deadline.remaining());
+        }
+        if (laterOwn == null) {
+            return Optional.of(mutex.acquire());
+        }
+        return Optional.of(mutex.tryAcquire(outOfOrderWait)
                 .orElseThrow(() -> new IllegalStateException("The lock " + lock.name()
-                        + " has stayed taken, and its holder may be waiting for " + own.name()
-                        + ", which this thread already holds. Take both with one lockAll, or use tryAcquire."));
+                        + " has stayed taken, and its holder may be waiting for " + laterOwn.name()
+                        + ", which this thread already holds. Take both with one lockAll, or use tryAcquire.")));
     }
 }

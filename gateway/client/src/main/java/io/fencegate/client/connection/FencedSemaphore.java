@@ -64,8 +64,9 @@ public final class FencedSemaphore {
     }
 
     /**
-     * Stores this object's number of permits as the semaphore's. From then on, acquires with a lower number use the stored
-     * one, and those with a higher number fail, also if they are waiting. A reduction then waits until each slot that it removes has been released, and fences its holder.
+     * Stores this object's number of permits as the semaphore's. After an increase, waiters and objects that have been used
+     * go on with the new number. Any other acquire with another number fails. A reduction then waits until each slot that
+     * it removes has been released, and fences its holder.
      *
      * @param wait the longest wait for those slots, and for another change
      * @return whether the change is complete; if not, it may have begun, and another call completes it

@@ -243,7 +243,7 @@ public final class FencegateConnection implements AutoCloseable {
      * Returns a semaphore whose permits have the connection's TTL. It acquires nothing.
      *
      * @param name 1 to 120 bytes of UTF-8 without control characters
-     * @param permits 1 to 1,000; all callers must agree, unless a higher number is stored
+     * @param permits 1 to 1,000; all callers must agree
      * @return the semaphore
      */
     public FencedSemaphore semaphore(final String name, final int permits) {
@@ -254,7 +254,7 @@ public final class FencegateConnection implements AutoCloseable {
      * Returns a semaphore without acquiring a permit.
      *
      * @param name 1 to 120 bytes of UTF-8 without control characters
-     * @param permits 1 to 1,000; all callers must agree, unless a higher number is stored
+     * @param permits 1 to 1,000; all callers must agree
      * @param ttl how long a permit outlives its last renewal, 50 ms to 24 h
      * @return the semaphore
      * @throws IllegalArgumentException if an argument is invalid

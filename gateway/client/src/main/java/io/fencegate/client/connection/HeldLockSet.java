@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /**
  * The locks of a {@link FencedLockSet}. Losing one loses the set; the others stay taken until it is closed. Any thread may
- * use or close it, within the limits on reentrant holds that {@link HeldLock} describes.
+ * use or close it.
  */
 public final class HeldLockSet implements AutoCloseable {
     private final Map<String, HeldLock> byName = new LinkedHashMap<>();
@@ -36,12 +36,13 @@ public final class HeldLockSet implements AutoCloseable {
         if (lock == null) {
             throw new IllegalArgumentException("The name is not in this set: name=" + NameText.printable(name));
         }
-        locks.forEach(member -> member.tenure().checkHeld());
+        locks().forEach(member -> member.tenure().checkHeld());
         return lock;
     }
 
     /** {@return all locks, held or not, in the order in which every set acquires them} */
     public List<HeldLock> locks() {
+        locks.forEach(member -> member.tenure().onSetUsed());
         return List.copyOf(locks);
     }
 

@@ -2,6 +2,7 @@ package io.fencegate.client.connection;
 
 import io.fencegate.client.connection.engine.lock.LockRequest;
 import io.fencegate.client.connection.engine.read.Queries;
+import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.PermitsMismatchException;
 import io.fencegate.client.semaphore.ClaimsQuery;
 import io.fencegate.client.semaphore.Deadline;
@@ -11,6 +12,7 @@ import io.fencegate.client.semaphore.StoredPermits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Checks and changes a semaphore's number of permits. Thread-safe.
@@ -23,6 +25,11 @@ import java.util.Optional;
  * its slot. So it either sees the new number, or the reduction waits for it.
  */
 final class PermitCount {
+    /** How long a caller that agrees with some holders waits for a caller with another number to give up its claim. */
+    private static final Duration DISPUTE = Duration.ofSeconds(1);
+
+    private static final int OUTAGES_MAX = 4;
+
     private final SlotSemaphore.Locks locks;
     private final Queries queries;
     private final SemaphoreNames names;
@@ -52,15 +59,24 @@ final class PermitCount {
         return isChecked;
     }
 
-    /** Throws {@link PermitsMismatchException} if a lower number is stored, or a holder has claimed another. */
-    void check(final Deadline deadline) {
-        if (follow(deadline).isEmpty()) {
-            checkClaims(deadline);
+    /** Throws {@link PermitsMismatchException} if the semaphore has another number, unless that was raised since a check. */
+    void check(final Deadline deadline) throws InterruptedException {
+        final Deadline dispute = Deadline.after(DISPUTE);
+        while (follow(deadline).isEmpty()) {
+            final List<Integer> claimed = claims(deadline);
+            final Optional<Integer> other = otherOf(claimed);
+            if (other.isEmpty()) {
+                break;
+            }
+            if (!claimed.contains(names.permits()) || dispute.hasPassed()) {
+                throw mismatch(other.get());
+            }
+            Thread.sleep(DISPUTE.dividedBy(10));
         }
         isChecked = true;
     }
 
-    /** Checks the number for a caller that has a slot. Returns null if a reduction has removed that slot. */
+    /** Returns null if a reduction has removed the caller's slot, or another number is claimed. It must then check again. */
     Permit admit(final Permit slot, final Deadline deadline) throws InterruptedException {
         final Optional<StoredPermits> stored = follow(deadline);
         if (slot.slot() >= stored.map(StoredPermits::permits).orElse(names.permits())) {
@@ -69,32 +85,44 @@ final class PermitCount {
         if (stored.isPresent()) {
             return slot;
         }
-        HeldLock claim = null;
-        // The slot's previous holder may still have its claim.
-        for (int index = slot.slot(); claim == null; index += names.permits()) {
-            claim = locks.tryAcquire(LockRequest.auxiliary(names.claim(index), ttl), Duration.ZERO);
-        }
+        final HeldLock claim = claim(slot.slot(), deadline);
         slot.lock().tenure().onEnded(claim::release);
-        checkClaims(deadline);
-        return new Permit(slot.slot(), List.of(claim, slot.lock()));
+        return otherOf(claims(deadline)).isEmpty() ? new Permit(slot.slot(), List.of(claim, slot.lock())) : null;
+    }
+
+    /** The slot's previous holder may still have its claim, and a claim's partition may be down. */
+    private HeldLock claim(final int slot, final Deadline deadline) throws InterruptedException {
+        for (int attempt = 0, outages = 0; ; attempt++) {
+            try {
+                final HeldLock claim =
+                        locks.tryAcquire(LockRequest.auxiliary(names.claim(slot, attempt), ttl), Duration.ZERO);
+                if (claim != null) {
+                    return claim;
+                }
+            } catch (final NotReachableException outage) {
+                if (++outages == OUTAGES_MAX || deadline.waitNs() > 0 && deadline.hasPassed()) {
+                    throw outage;
+                }
+            }
+        }
     }
 
     private Optional<StoredPermits> follow(final Deadline deadline) {
         final Optional<StoredPermits> stored = read(deadline);
         final int permits = stored.map(StoredPermits::permits).orElse(names.permits());
-        if (permits < names.permits()) {
+        if (permits < names.permits() || permits > names.permits() && !isChecked) {
             throw mismatch(permits);
         }
         current = new SemaphoreNames(names.name(), permits);
         return stored;
     }
 
-    private void checkClaims(final Deadline deadline) {
-        for (final int claimed : queries.call(new ClaimsQuery(names.name()), deadline)) {
-            if (claimed != names.permits()) {
-                throw mismatch(claimed);
-            }
-        }
+    private List<Integer> claims(final Deadline deadline) {
+        return queries.call(new ClaimsQuery(names.name()), deadline);
+    }
+
+    private Optional<Integer> otherOf(final List<Integer> claimed) {
+        return claimed.stream().filter(permits -> permits != names.permits()).findFirst();
     }
 
     private PermitsMismatchException mismatch(final int permits) {
@@ -115,7 +143,7 @@ final class PermitCount {
         }
         try {
             final int permits = names.permits();
-            final int known = read(Deadline.never()).map(StoredPermits::slots).orElse(0);
+            final int known = read(Deadline.never()).map(StoredPermits::slots).orElseGet(this::slotsUsed);
             final int before = Math.max(permits, Math.max(known, slotsInUse()));
             store(lock, new StoredPermits(permits, before));
             // A caller that found no record may have taken a higher slot since.
@@ -135,6 +163,13 @@ final class PermitCount {
         } finally {
             lock.release();
         }
+    }
+
+    /** Without a stored number, the claims and the slots' logs show which slots an expired holder may still write to. */
+    private int slotsUsed() {
+        final SemaphoreNames all = new SemaphoreNames(names.name(), SemaphoreNames.PERMITS_MAX);
+        final Stream<Integer> written = queries.list(names.prefix()).stream().map(log -> all.slotOf(log.name()) + 1);
+        return Stream.concat(claims(Deadline.never()).stream(), written).reduce(0, Math::max);
     }
 
     /** Returns the number after that of the highest slot that is held. */

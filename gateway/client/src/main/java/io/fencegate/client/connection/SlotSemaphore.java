@@ -92,6 +92,7 @@ final class SlotSemaphore {
                 if (permit != null) {
                     return permit;
                 }
+                count.check(deadline);
             } catch (final NotReachableException outage) {
                 pauseOrThrow(outage, deadline);
             }
@@ -276,7 +277,7 @@ final class SlotSemaphore {
         return null;
     }
 
-    /** Returns the permit if the slot is still one of the semaphore's, and otherwise releases the slot. */
+    /** Returns the permit if the number of permits allows it, and otherwise releases the slot. */
     private Permit admit(final Permit slot, final Deadline deadline) throws InterruptedException {
         try {
             final Permit permit = count.admit(slot, deadline);

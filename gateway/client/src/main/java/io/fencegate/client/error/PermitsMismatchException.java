@@ -1,9 +1,6 @@
 package io.fencegate.client.error;
 
-/**
- * Thrown when a semaphore's holders gave another number of permits than the caller, or its stored number is lower. The caller
- * holds no permit.
- */
+/** Thrown when a semaphore has another number of permits than the caller gave. The caller holds no permit. */
 public final class PermitsMismatchException extends FencegateException {
     private static final long serialVersionUID = 1L;
 

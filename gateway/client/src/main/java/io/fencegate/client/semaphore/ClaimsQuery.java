@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /** Finds the numbers of permits that a semaphore's holders have claimed, in ascending order. */
 public final class ClaimsQuery implements LeaseQuery<List<Integer>> {
-    private static final Pattern CLAIM = Pattern.compile("([1-9][0-9]{0,3})\\.[0-9]+");
+    private static final Pattern CLAIM = Pattern.compile("([0-9a-f]{3})[0-9a-f]{3}");
 
     private final SortedSet<Integer> numbers = new TreeSet<>();
     private final String prefix;
@@ -38,11 +38,11 @@ public final class ClaimsQuery implements LeaseQuery<List<Integer>> {
         after = response.pageLast();
         for (final HeldLease lease : response.page()) {
             final Matcher claim = CLAIM.matcher(lease.resource().substring(prefix.length()));
-            if (claim.matches()) {
-                numbers.add(Integer.valueOf(claim.group(1)));
+            if (claim.matches() && Integer.parseInt(claim.group(1), 16) <= SemaphoreNames.PERMITS_MAX) {
+                numbers.add(Integer.valueOf(claim.group(1), 16));
                 if (lease.resource().equals(after)) {
-                    // This skips the other claims of that number, because a colon sorts after the digits.
-                    after = prefix + claim.group(1) + ".:";
+                    // This skips the other claims of that number, because g sorts after the hexadecimal digits.
+                    after = prefix + claim.group(1) + "g";
                 }
             }
         }

@@ -14,7 +14,7 @@ public record SemaphoreNames(String name, int permits) {
     public static final int PERMITS_MAX = 1000;
 
     /** Returned by {@link #slotOf} for any other lock. */
-    static final int NO_SLOT = -1;
+    public static final int NO_SLOT = -1;
 
     private static final Pattern SLOT = Pattern.compile("0|[1-9][0-9]{0,2}");
 
@@ -54,14 +54,9 @@ public record SemaphoreNames(String name, int permits) {
         return name + "/permits";
     }
 
-    /** Returns one of the locks with which holders claim this number of permits. */
-    public String claim(final int index) {
-        final String claim = claimsOf(name) + permits + "." + index;
-        if (!ResourceName.isValid(claim)) {
-            throw new IllegalArgumentException("The semaphore's name is too long for this many permits: name=" + name
-                    + " permits=" + permits + ". Shorten it to 118 bytes, or store the number with changePermits.");
-        }
-        return claim;
+    /** Returns the lock with which a slot's holder claims this number of permits. It is no longer than {@link #settings()}. */
+    public String claim(final int slot, final int attempt) {
+        return claimsOf(name) + "%03x%03x".formatted(permits, (slot + attempt * PERMITS_MAX) & 0xfff);
     }
 
     /** Returns what the names of a semaphore's claims begin with. */
@@ -70,7 +65,7 @@ public record SemaphoreNames(String name, int permits) {
     }
 
     /** Returns the slot that a lock with this semaphore's prefix is, or {@link #NO_SLOT}. */
-    int slotOf(final String lock) {
+    public int slotOf(final String lock) {
         final String suffix = lock.substring(prefix().length());
         return SLOT.matcher(suffix).matches() && Integer.parseInt(suffix) < permits
                 ? Integer.parseInt(suffix)

@@ -92,14 +92,10 @@ class FencedLockSetTest {
     void aSetAddsAHoldToTheLocksThatItsThreadHas(final FencegateConnection gate) throws Exception {
         final FencedLockSet both = gate.lockAll(List.of("own/a", "own/b"));
         try (HeldLock outer = gate.lock("own/b").acquire()) {
-            try (HeldLockSet middle = both.acquire();
-                    HeldLockSet inner = both.acquire()) {
+            try (HeldLockSet inner = both.acquire()) {
                 assertEquals(outer.token(), inner.get("own/b").token());
-                assertEquals(middle.get("own/a").token(), inner.get("own/a").token());
-                assertEquals(
-                        Optional.empty(),
-                        spawn(() -> both.tryAcquire(Duration.ZERO)).get());
-                assertThrows(IllegalStateException.class, gate.mutex("own/a")::acquire);
+                assertEquals(Optional.empty(), both.tryAcquire(Duration.ZERO));
+                assertThrows(IllegalStateException.class, gate.mutex("own/b")::acquire);
             }
             assertEquals(
                     List.of("own/b"),
@@ -107,6 +103,26 @@ class FencedLockSetTest {
             outer.write(bytes(1));
         }
         assertEquals(List.of(), gate.leases().list("own/"));
+    }
+
+    @Test
+    void aThreadWaitsForItsOwnSetOnlyIfAnotherThreadUsesThat(final FencegateConnection gate) throws Exception {
+        final CompletableFuture<HeldLockSet> handedOver = new CompletableFuture<>();
+        final Future<HeldLockSet> dispatcher = spawn(() -> {
+            handedOver.complete(gate.lockAll(List.of("handed/a", "handed/b")).acquire());
+            return gate.lockAll(List.of("handed/b", "handed/c")).acquire();
+        });
+        final long token;
+        try (HeldLockSet first = handedOver.get();
+                HeldLockSet _ = gate.lockAll(List.of("nested/a", "nested/b")).acquire()) {
+            token = first.get("handed/b").token();
+
+            final String message = assertThrows(IllegalStateException.class, gate.lockAll(List.of("nested/b"))::acquire)
+                    .getMessage();
+            assertTrue(message.contains("nested/b"), message);
+            assertFalse(dispatcher.isDone());
+        }
+        assertTrue(dispatcher.get().get("handed/b").token() > token);
     }
 
     @Test

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.PermitsMismatchException;
+import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
 import io.fencegate.testsupport.Await;
 import java.lang.ref.Reference;
@@ -24,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -49,7 +51,7 @@ class FencedSemaphoreTest {
         assertEquals(
                 IntStream.range(0, 20).boxed().toList(), slots.stream().sorted().toList());
         assertEquals(Optional.empty(), gate.semaphore("crowd", 20).tryAcquire(Duration.ofMillis(50)));
-        assertEquals(20, gate.leases().list("crowd/~20.").size());
+        assertEquals(20, gate.leases().list("crowd/~014").size());
         assertEquals(20, gate.heldLocks() + other.heldLocks());
         Reference.reachabilityFence(tries);
     }
@@ -134,12 +136,13 @@ class FencedSemaphoreTest {
 
     @Test
     void aClaimIsFoundAfterManyOfAnotherNumber(final FencegateConnection gate) throws Exception {
-        final List<String> claims =
-                IntStream.range(0, 200).mapToObj(i -> "paged/~200." + i).toList();
+        final List<String> claims = IntStream.range(0, 200)
+                .mapToObj(i -> "paged/~0c8%03x".formatted(i))
+                .toList();
         try (HeldLockSet _ = gate.lockAll(claims).acquire();
-                HeldLock _ = gate.mutex("paged/~2000.0").acquire()) {
+                HeldLock _ = gate.mutex("paged/~0c9000").acquire()) {
             assertEquals(
-                    2000,
+                    201,
                     assertThrows(PermitsMismatchException.class, gate.semaphore("paged", 200)::acquire)
                             .permits());
         }
@@ -218,6 +221,7 @@ class FencedSemaphoreTest {
         assertEquals(1 + 2, waits.get(0).get().slot() + waits.get(1).get().slot());
         assertEquals(Optional.empty(), other.semaphore("grown", 3).tryAcquire(Duration.ZERO));
         assertThrows(PermitsMismatchException.class, other.semaphore("grown", 4)::acquire);
+        assertThrows(PermitsMismatchException.class, other.semaphore("grown", 1)::acquire);
         assertTrue(held.lock().isHeld());
     }
 
@@ -225,6 +229,7 @@ class FencedSemaphoreTest {
     void aCallerThatHasFollowedAnIncreaseGetsNoSlotThatWasRemovedSince(final FencegateConnection gate)
             throws Exception {
         final FencedSemaphore follower = gate.semaphore("undone", 1);
+        follower.acquire().close();
         assertTrue(gate.semaphore("undone", 2).changePermits(LONG));
         try (Permit _ = follower.acquire()) {
             assertTrue(gate.semaphore("undone", 1).changePermits(LONG));
@@ -252,6 +257,53 @@ class FencedSemaphoreTest {
         assertEquals(
                 "permits=1 slots=1",
                 new String(gate.read("shrunk/permits").orElseThrow().payload(), StandardCharsets.US_ASCII));
+    }
+
+    @Test
+    void theFirstReductionFencesHoldersWhoseLeasesHaveExpired(
+            final EmbeddedFencegate kit, final FencegateConnection gate, final FencegateConnection other)
+            throws Exception {
+        final FencedSemaphore claimed = gate.semaphore("claimed", 2, Duration.ofHours(1));
+        final FencedSemaphore written = gate.semaphore("written", 2, Duration.ofHours(1));
+        try (Permit _ = claimed.acquire()) {
+            final Permit silent = claimed.acquire();
+            final Permit zero = written.acquire();
+            final Permit writer = written.acquire();
+            writer.lock().write(bytes(1));
+            zero.close();
+            List.of("claimed/1", "claimed/~002001", "written/1", "written/~002001")
+                    .forEach(kit::expireLease);
+
+            assertTrue(other.semaphore("claimed", 1).changePermits(LONG));
+            assertTrue(other.semaphore("written", 1).changePermits(LONG));
+            assertThrows(LockLostException.class, () -> silent.lock().write(bytes(2)));
+            assertThrows(LockLostException.class, () -> writer.lock().write(bytes(2)));
+        }
+    }
+
+    @Test
+    void aPassingClaimOfAnotherNumberOnlyDelaysTheRightCaller(final FencegateConnection gate) throws Exception {
+        final FencedSemaphore right = gate.semaphore("passing", 2);
+        try (Permit _ = right.acquire();
+                HeldLock wrong = gate.mutex("passing/~004003").acquire()) {
+            final FutureTask<Permit> second = new FutureTask<>(right::acquire);
+            final Thread caller = Thread.ofPlatform().start(second);
+            Await.until(() -> Stream.of(caller.getStackTrace())
+                    .anyMatch(frame -> frame.getMethodName().equals("check")));
+            wrong.closeInBackground();
+
+            assertEquals(1, second.get().slot());
+        }
+    }
+
+    @Test
+    void theLongestNameHasRoomForAnyClaim(final FencegateConnection gate) throws Exception {
+        final String name = "n".repeat(120);
+        try (HeldLock _ = gate.mutex(name + "/~3e8000").acquire();
+                Permit permit = gate.semaphore(name, 1000).acquire()) {
+            assertEquals(0, permit.slot());
+            assertTrue(gate.leases().holder(name + "/~3e83e8").isPresent());
+        }
     }
 
     @Test

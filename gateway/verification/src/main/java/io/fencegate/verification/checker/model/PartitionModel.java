@@ -1,5 +1,6 @@
 package io.fencegate.verification.checker.model;
 
+import io.fencegate.client.semaphore.SemaphoreNames;
 import io.fencegate.core.grant.Partition;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -57,7 +58,9 @@ public final class PartitionModel {
     private static Stream<String> auxiliaryNames(final String semaphore) {
         return Stream.concat(
                 Stream.of(semaphore + "/queue", semaphore + "/permits"),
-                IntStream.range(0, 2 * PERMITS).mapToObj(index -> semaphore + "/~" + PERMITS + "." + index));
+                IntStream.range(0, 2 * PERMITS)
+                        .mapToObj(index ->
+                                new SemaphoreNames(semaphore, PERMITS).claim(index % PERMITS, index / PERMITS)));
     }
 
     private static Stream<String> slotNames(final String semaphore) {

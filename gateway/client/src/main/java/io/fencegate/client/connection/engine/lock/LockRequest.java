@@ -21,6 +21,8 @@ public final class LockRequest {
         SINGLE_WRITE,
         /** A plain lease that only its holder's unlock releases. */
         JOB,
+        /** A renewed lease for one name of a set. */
+        MEMBER,
         /** A renewed lease for a semaphore's slot. The semaphore reports the acquire to observers. */
         SLOT,
         /** A renewed lease that a semaphore takes for itself. Neither the application nor observers see it. */
@@ -50,6 +52,10 @@ public final class LockRequest {
         this.name = name;
         this.ttl = ttl;
         this.isReentrant = isReentrant;
+    }
+
+    public static LockRequest member(final String name, final Duration ttl) {
+        return new LockRequest(name, ttl, false, 0, Kind.MEMBER);
     }
 
     public static LockRequest slot(final String name, final Duration ttl) {
@@ -127,6 +133,10 @@ public final class LockRequest {
 
     public boolean isAuxiliary() {
         return kind == Kind.AUXILIARY;
+    }
+
+    boolean isMember() {
+        return kind == Kind.MEMBER;
     }
 
     boolean isAcquireObserved() {

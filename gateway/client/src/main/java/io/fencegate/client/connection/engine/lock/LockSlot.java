@@ -9,6 +9,7 @@ import io.fencegate.client.link.Server;
 import io.fencegate.client.session.WakeupScheduler;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
  * <p>Its table runs it only after {@link #run()} or at a time passed to {@link #hasPassed}.
  */
 public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
+    /** How long a thread waits for its own set, which it may have handed to a thread that has not started yet. */
+    private static final long OWN_SET_WAIT_NS = TimeUnit.SECONDS.toNanos(5);
+
     private enum State {
         OPEN,
 
@@ -41,6 +45,9 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
 
     /** Those of them whose wait is over, until a grant delay is ruled out. Null if there never were any. */
     private Set<Waiter> undecided;
+
+    /** The waiter without a time limit whose own thread has acquired the lock in a set, or null. */
+    private Waiter nested;
 
     private Tenure tenure;
 
@@ -103,6 +110,9 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         }
         if (tenure != null && tenure.tryResume(waiter, Thread.currentThread())) {
             return;
+        }
+        if (waiter.isUnlimited && isOwned() && tenure.isInSetOf(waiter.caller)) {
+            nested = waiter;
         }
         if (isTaken() || firstWaiter() != null) {
             waiter.isQueued = true;
@@ -265,6 +275,9 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         if (undecided != null) {
             decideTries(nowNs);
         }
+        if (nested != null) {
+            limitNested(nowNs);
+        }
         if (isOwned() || isOnlyRetained()) {
             superviseHolder(nowNs);
         }
@@ -300,6 +313,17 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
             run();
         }
         return hasProgress;
+    }
+
+    private void limitNested(final long nowNs) {
+        if (nested.isDone() || !isOwned() || !tenure.isInSetOf(nested.caller)) {
+            nested = null;
+        } else if (hasPassed(nested.createdNs + OWN_SET_WAIT_NS, nowNs)) {
+            nested.completeExceptionally(new IllegalStateException("This thread has acquired the lock " + name
+                    + " in a set that no other thread has used, so the call would wait for itself."
+                    + " Pass on the HeldLockSet, or use tryAcquire."));
+            nested = null;
+        }
     }
 
     private boolean mayOverlap(final Waiter next) {

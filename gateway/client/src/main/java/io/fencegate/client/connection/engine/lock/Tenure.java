@@ -76,6 +76,9 @@ public abstract class Tenure {
     private Queue<Consumer<? super LockLostException>> lossListeners;
     private Queue<Runnable> endListeners;
 
+    /** Whether a thread other than its acquirer has used the set that it belongs to. */
+    private volatile boolean isHandedOver;
+
     private long openedNs;
     private long lossSeenNs;
     private long settledMark;
@@ -517,6 +520,18 @@ public abstract class Tenure {
         return "Reentrant holds of one lock are in use on different threads, and do not exclude each other: resource="
                 + grant.resource() + " acquiredBy=" + holds.owner().getName().replaceAll("\\p{Cc}", "?")
                 + ". To hand a lock to another thread, acquire it with FencegateConnection.mutex(name).";
+    }
+
+    /** Notes that the calling thread uses the set that this lock belongs to. */
+    public void onSetUsed() {
+        if (Thread.currentThread() != waiter.caller) {
+            isHandedOver = true;
+        }
+    }
+
+    /** Whether it belongs to a set that this thread has acquired, and that no other has used. */
+    boolean isInSetOf(final Thread thread) {
+        return waiter.request.isMember() && waiter.caller == thread && !isHandedOver;
     }
 
     /** The thread that may reenter and unlock, or null. */

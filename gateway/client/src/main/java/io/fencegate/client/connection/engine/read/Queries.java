@@ -11,6 +11,7 @@ import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.lease.WatchListener;
 import io.fencegate.client.link.Server;
+import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.query.LeaseQuery;
 import io.fencegate.client.semaphore.Deadline;
 import io.fencegate.client.sequencer.Refusals;
@@ -25,6 +26,7 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Verdict;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -84,6 +86,11 @@ public final class Queries {
             }
             throw refused;
         }
+    }
+
+    /** Lists the resources with a prefix that have records or are kept. */
+    public List<ResourceInfo> list(final String prefix) {
+        return feeds.list(prefix, "", Integer.MAX_VALUE);
     }
 
     public TrimGuard newTrimGuard(final String name) {
