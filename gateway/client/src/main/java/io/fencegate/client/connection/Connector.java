@@ -27,6 +27,7 @@ import io.fencegate.client.link.ServerList;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginFile;
 import io.fencegate.client.sequencer.SequencerLink;
+import io.fencegate.core.grant.ResourceName;
 import io.fencegate.transport.driver.ErrorTexts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -156,7 +157,7 @@ final class Connector implements ClientSource {
 
     private FencegateClient awaitSequencer(final FencegateClient client, final long startNs, final long limitNs) {
         try {
-            final PendingDescribe probe = client.offerDescribe("fencegate");
+            final PendingDescribe probe = client.offerDescribe(ResourceName.PROBE);
             while (probe.state() == null) {
                 if (client.poll() == 0) {
                     LockSupport.parkNanos(POLL_NS);

@@ -12,6 +12,7 @@ import io.fencegate.client.relay.ProxyAddresses;
 import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.relay.RelayWait;
 import io.fencegate.client.relay.SocketWait;
+import io.fencegate.core.grant.ResourceName;
 import java.security.SecureRandom;
 import java.time.Duration;
 import org.agrona.CloseHelper;
@@ -62,7 +63,7 @@ final class ProxyConnector implements ClientSource {
 
     /** A blocking call would spin. */
     private void awaitSequencer(final FencegateClient client) {
-        final PendingDescribe describe = client.offerDescribe("fencegate");
+        final PendingDescribe describe = client.offerDescribe(ResourceName.PROBE);
         final long startNs = System.nanoTime();
         while (describe.state() == null) {
             final long events = current.events();

@@ -16,6 +16,9 @@ public final class ResourceName {
     /** The naming rule, for error messages. */
     public static final String RULE = "a resource name must be 1 to 128 bytes of UTF-8 without control characters";
 
+    /** The name that a client describes when it connects, to see that the sequencer responds. It expects no right to it. */
+    public static final String PROBE = "fencegate";
+
     private static final int INVALID = -1;
     private static final int CODE_POINT_MAX = 0x10FFFF;
     private static final int[] CODE_POINT_MIN_OF_LENGTH = {0, 0, 0x80, 0x800, 0x10000};

@@ -3,8 +3,11 @@ package io.fencegate.sequencer.service;
 import io.fencegate.core.access.AuditLog;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.grant.ResourceName;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Logs the commands that lack a right, and operators' changes, with their principal. It changes no replicated state.
@@ -15,6 +18,9 @@ import org.agrona.DirectBuffer;
  * <p>Runs on the service thread, and allocates only for a line.
  */
 final class CommandAudit {
+    private static final DirectBuffer PROBE = new UnsafeBuffer(ResourceName.PROBE.getBytes(StandardCharsets.UTF_8));
+
+    private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private Consumer<String> leaderLines = line -> {};
     private Consumer<String> lines = line -> {};
     private final AuditLog refusals = new AuditLog(line -> leaderLines.accept(line));
@@ -51,9 +57,18 @@ final class CommandAudit {
     }
 
     void onRefused(final LeaseVerdict verdict) {
-        if (verdict == LeaseVerdict.NOT_ALLOWED) {
+        if (verdict == LeaseVerdict.NOT_ALLOWED && !isProbe()) {
             refusals.onNotAllowed(logTimeMs, request, principal, name, nameOffset, nameLength);
         }
+    }
+
+    /** The library sends it at each connect, and the application has not asked for it. */
+    private boolean isProbe() {
+        if (!request.equals("describe") || nameLength != PROBE.capacity()) {
+            return false;
+        }
+        view.wrap(name, nameOffset, nameLength);
+        return view.equals(PROBE);
     }
 
     void onChanged(final String subject) {
