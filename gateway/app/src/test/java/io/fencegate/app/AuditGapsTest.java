@@ -131,6 +131,11 @@ class AuditGapsTest {
         final InProcess later = audit(directory.resolve("backups"), 1, "--since 2021-01-01 --until 2022-01-01");
         assertTrue(later.out().contains("NOT_REACHED"), later.out());
         audit(directory.resolve("backups"), 0, "--until 2019-01-01");
+
+        final String hash = audit(idle, 0, "--hash").out().strip().substring("hash=".length());
+        final String against = "--against " + hash.replaceFirst(":1-\\d+:", ":1-99:");
+        assertTrue(audit(directory.resolve("backups"), 1, against).err().contains("NOT_REACHED"));
+        assertTrue(audit(idle, 4, against).err().contains("history was truncated"));
     }
 
     @Test

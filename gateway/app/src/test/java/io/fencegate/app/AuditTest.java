@@ -240,6 +240,14 @@ class AuditTest implements RecoveryHandler {
     }
 
     @Test
+    void anEmptyWriteHasItsPayload() {
+        try (Journal journal = open()) {
+            accept(journal, 3, "");
+        }
+        assertTrue(audit(0, "--payloads").out().endsWith(",\"payload\":\"\"}\n"));
+    }
+
+    @Test
     void provesThatHistoryWasNotRewritten() {
         final String hash = audit(0, "--hash").out().strip().substring("hash=".length());
         assertTrue(hash.matches("[0-9a-f]{16}:1-5:[0-9a-f]{64}"), hash);

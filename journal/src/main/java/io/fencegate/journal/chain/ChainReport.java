@@ -11,8 +11,12 @@ public sealed interface ChainReport {
      */
     record Same(long positionFirst, long keptRecords, long keptRecordsOutside) implements ChainReport {}
 
-    /** The first change is in this range of positions, which includes both ends. */
-    record Differs(long positionFirst, long positionLast, String reason) implements ChainReport {}
+    /**
+     * The first change is in this range of positions, which includes both ends.
+     *
+     * @param mayBeOlder whether the journal ends before the checkpoint, and may never have had the later records
+     */
+    record Differs(long positionFirst, long positionLast, String reason, boolean mayBeOlder) implements ChainReport {}
 
     /** No change was found, but the journal lacks hashes that a full verification needs. */
     record Unverifiable(String reason) implements ChainReport {}

@@ -71,15 +71,16 @@ final class DifferenceSearch {
     Differs result() {
         final long last = checkpoint.positionLast();
         readRowsUpTo(last);
-        final String reason = actual.last() < last
+        final boolean isShort = actual.last() < last;
+        final String reason = isShort
                 ? "the journal ends before the checkpoint: positionLast=" + actual.last()
                 : "the records do not match the checkpoint";
         if (stored.last() == last && stored.checkpoint(checkpoint.journalId()).equals(checkpoint)) {
-            return new Differs(sameUpTo + 1, differsUpTo, reason);
+            return new Differs(sameUpTo + 1, differsUpTo, reason, false);
         }
-        return new Differs(
-                checkpoint.positionFirst(),
-                last,
-                reason + "; the stored chain does not either, so only an earlier checkpoint can narrow the range");
+        final String advice = isShort
+                ? "; an earlier checkpoint can verify the records that it has"
+                : "; nor does the journal's stored chain, so only an earlier checkpoint can narrow the range";
+        return new Differs(checkpoint.positionFirst(), last, reason + advice, isShort);
     }
 }

@@ -46,7 +46,8 @@ final class SurvivorAudit {
             verifyPinned(directory, fenceLog, kept.list().positionCopied());
         }
         if (firstChanged != NONE) {
-            return new ChainReport.Differs(firstChanged, firstChanged, "a kept record differs, or is out of order");
+            return new ChainReport.Differs(
+                    firstChanged, firstChanged, "a kept record differs, or is out of order", false);
         }
         if (unverifiable > 0) {
             return new ChainReport.Unverifiable("kept records have no hash of their own; all others match: records="

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
             "  same: the records match the hash: ...",
             "  $ fencegate audit --url fencegate+tls://a,b,c --prefix orders/ --payloads --out orders.jsonl",
             "",
-            "Exit codes: 0 success; 1 the answer has a gap, or retention prevents the check against a checkpoint;"
+            "Exit codes: 0 success; 1 the answer has a gap, or the files lack what a checkpoint needs;"
                     + " with --url, also a refusal; 2 invalid usage, or no journal; 3 with --url, no response;"
                     + " 4 the journal is damaged, violates a fencing rule or does not match the checkpoint."
         })

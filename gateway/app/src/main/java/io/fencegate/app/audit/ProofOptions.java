@@ -5,10 +5,13 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.output.Json;
 import io.fencegate.app.output.Progress;
 import io.fencegate.app.output.Terminal;
+import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.chain.ChainAudit;
 import io.fencegate.journal.chain.ChainCheckpoint;
 import io.fencegate.journal.chain.ChainReport;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import picocli.CommandLine.Option;
@@ -70,10 +73,14 @@ final class ProofOptions {
     private static Result verify(final Path journal, final ChainCheckpoint checkpoint, final boolean isCopy) {
         return switch (ChainAudit.verify(journal, checkpoint, isCopy)) {
             case ChainReport.Same same -> describe(checkpoint, same);
-            case ChainReport.Differs(long first, long last, String reason) ->
+            case ChainReport.Differs differs
+            when differs.mayBeOlder() && (isCopy || isBackup(journal)) ->
+                throw new CommandException(ExitCode.REFUSED, "NOT_REACHED: " + differs.reason());
+            case ChainReport.Differs(long first, long last, String reason, boolean mayBeOlder) ->
                 throw new CommandException(
                         ExitCode.VIOLATION,
-                        "history was rewritten: from=" + first + " to=" + last + " reason: " + reason,
+                        (mayBeOlder ? "history was truncated, or this host is behind" : "history was rewritten")
+                                + ": from=" + first + " to=" + last + " reason: " + reason,
                         Json.object().put("same", false).put("from", first).put("to", last));
             case ChainReport.Unverifiable(String reason) ->
                 throw new CommandException(ExitCode.REFUSED, "TRIMMED: " + reason);
@@ -83,6 +90,14 @@ final class ProofOptions {
                         "the checkpoint belongs to another journal than this one: journalId="
                                 + HexFormat.of().toHexDigits(journalId));
         };
+    }
+
+    private static boolean isBackup(final Path journal) {
+        try {
+            return JournalBackup.isBackup(journal);
+        } catch (final IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     /** No record stores its name, offset or sender. They follow from earlier records, which may not have been hashed. */

@@ -36,11 +36,11 @@ enum RowFormat {
             row.append('\n');
         }
     },
-    /** One object per line, without the empty values. */
+    /** One object per line, without the empty values other than a payload. */
     JSON {
         @Override
         void cell(final StringBuilder row, final Column column, final String text) {
-            if (text.isEmpty()) {
+            if (text.isEmpty() && column != Column.PAYLOAD) {
                 return;
             }
             row.append(column == Column.POSITION ? "{\"" : ",\"").append(column.header());

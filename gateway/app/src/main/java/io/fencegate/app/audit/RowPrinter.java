@@ -14,7 +14,9 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.EnumSet;
 import java.util.HexFormat;
+import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -28,6 +30,9 @@ final class RowPrinter {
     private static final long NS_PER_SECOND = 1_000_000_000L;
     private static final String GROUP_OF_ZEROS = "000";
     private static final HexFormat HEX = HexFormat.of();
+
+    /** The columns that every row has. */
+    private static final Set<Column> COLUMNS = EnumSet.complementOf(EnumSet.of(Column.PAYLOAD, Column.PAYLOAD_BASE64));
 
     private final StringBuilder rows = new StringBuilder(ROWS_LENGTH);
     private final CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
@@ -106,9 +111,7 @@ final class RowPrinter {
         cell(Column.BATCH_INDEX, isInBatch ? Integer.toString(record.batchIndex()) : "");
         cell(Column.BATCH_COUNT, isInBatch ? Integer.toString(record.batchCount()) : "");
         cell(Column.CHUNK, chunk(record.flags()));
-        if (hasPayloads
-                && kind == RecordView.Kind.WRITE_ACCEPTED
-                && record.bytes().capacity() > 0) {
+        if (hasPayloads && kind == RecordView.Kind.WRITE_ACCEPTED && !record.isDeletion()) {
             addPayload(record.bytes());
         }
         endRow();
@@ -116,10 +119,10 @@ final class RowPrinter {
 
     /** Adds the row of a feed's record, which has fewer values than a stored one. */
     void add(final FeedRecord record) {
-        for (final Column column : Column.values()) {
+        for (final Column column : COLUMNS) {
             cell(column, valueOf(record, column));
         }
-        if (hasPayloads && record.payload().length > 0) {
+        if (hasPayloads && record.kind() != FeedRecord.Kind.DELETION) {
             addPayload(new UnsafeBuffer(record.payload()));
         }
         endRow();
@@ -147,7 +150,9 @@ final class RowPrinter {
 
     private void addPayload(final DirectBuffer payload) {
         final byte[] bytes = new byte[payload.capacity()];
-        payload.getBytes(0, bytes);
+        if (bytes.length > 0) {
+            payload.getBytes(0, bytes);
+        }
         try {
             cell(Column.PAYLOAD, utf8.decode(ByteBuffer.wrap(bytes)).toString());
         } catch (final CharacterCodingException binary) {
@@ -157,7 +162,7 @@ final class RowPrinter {
 
     /** Adds the row of a gap, so that a reader of the rows alone cannot take them for complete. */
     void add(final Gap gap) {
-        for (final Column column : Column.values()) {
+        for (final Column column : COLUMNS) {
             cell(
                     column,
                     switch (column) {
