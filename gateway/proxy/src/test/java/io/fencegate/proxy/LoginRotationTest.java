@@ -8,10 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.ConnectionString;
+import io.fencegate.client.connection.Feed;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.Follower;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.error.LoginRefusedException;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.log.FeedBookmark;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.relay.ProxyAddresses;
 import io.fencegate.client.relay.RelayLink;
@@ -19,6 +22,7 @@ import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginVerifier;
 import io.fencegate.harness.TcpForwarder;
@@ -88,6 +92,31 @@ class LoginRotationTest {
             assertTrue(held.isConfirmed());
             Await.until(() -> followed.get() == 2);
             follower.close();
+        }
+    }
+
+    /** A secret in the URL has no grace period. */
+    @Test
+    void aFollowAndAFeedEndWhenTheProxyRefusesTheirSecret() throws Exception {
+        try (TlsProxy proxy = TlsProxy.start(servers.clientConfig());
+                TcpForwarder balancer = new TcpForwarder(proxy.port());
+                FencegateConnection gate = FencegateConnection.connect(
+                        proxy.url("alice:" + OLD.replace(" ", "%20") + "@", balancer.port()) + "&timeout=60s");
+                Feed feed = gate.feed("", FeedBookmark.START)) {
+            final Follower follower = gate.follow("orders", 0, record -> {});
+
+            credentials = bookOf(NEW);
+            Await.until(() -> isRefusedByProxy(proxy.url()));
+            balancer.breakAndForwardTo(proxy.port());
+
+            final RefusedException refused = assertThrows(RefusedException.class, () -> {
+                Await.until(() -> !feed.poll(Duration.ofMillis(10)).records().isEmpty());
+            });
+            assertEquals(Verdict.WRONG_CREDENTIALS, refused.verdict());
+            Await.until(follower.completion()::isDone);
+            assertEquals(
+                    Verdict.WRONG_CREDENTIALS,
+                    ((RefusedException) follower.completion().exceptionNow()).verdict());
         }
     }
 

@@ -172,6 +172,10 @@ public final class FetchLink implements AutoCloseable {
         if (current != gateway) {
             moveTo(current);
         }
+        // A follow would wait for good. The callers report a login that has never worked.
+        if (responses > 0 && !requests.isEmpty() && gateway.isRefusedByProxy()) {
+            failAll(Verdict.WRONG_CREDENTIALS);
+        }
         if (connection == null) {
             return requests.isEmpty() ? 0 : reconnect();
         }

@@ -11,6 +11,7 @@ import io.fencegate.client.session.LinkDelay;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.LoginPlace;
+import io.fencegate.core.login.LoginRefusal;
 import io.fencegate.transport.trunk.TrunkProtocol;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -264,6 +265,13 @@ public final class GatewayPlace {
     public boolean toleratesRefusal(final Verdict verdict) {
         return (verdict == Verdict.WRONG_CREDENTIALS || verdict == Verdict.LOGIN_REQUIRED)
                 && login.secrets().toleratesRefusal(LoginPlace.GATEWAY, System.nanoTime());
+    }
+
+    /** Returns whether the proxy refuses the login, for longer than a rotation may take. No gateway is then reached. */
+    public boolean isRefusedByProxy() {
+        return relayed != null
+                && relayed.link().refusal() == LoginRefusal.WRONG_CREDENTIALS
+                && !login.secrets().toleratesRefusal(LoginPlace.SEQUENCER, System.nanoTime());
     }
 
     Relayed relayed() {
