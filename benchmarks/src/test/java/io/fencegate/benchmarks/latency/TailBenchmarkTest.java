@@ -38,7 +38,7 @@ class TailBenchmarkTest {
         final List<Measure> rows = new TailBenchmark(installation)
                 .run(new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> {}));
 
-        final Goal tail = Goal.atMost(1.5);
+        final Goal tail = Goal.atMost(3);
         assertEquals(
                 List.of(Goal.reported(), tail, tail, Goal.reported(), tail, tail),
                 rows.stream().map(Measure::goal).toList());
