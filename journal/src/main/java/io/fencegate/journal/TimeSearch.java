@@ -9,6 +9,9 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.agrona.collections.MutableLong;
@@ -37,15 +40,17 @@ public final class TimeSearch {
      * @param sinceNs start of the time range, in nanoseconds since the epoch
      * @param untilNs its end
      * @param onPosition receives the position of each segment that is searched, from the last to the first
-     * @return the positions from the first segment that overlaps the range to the last, or empty if none does
+     * @return the positions of each run of consecutive segments that overlap the range, in ascending order
      */
-    public static Optional<Positions> find(
+    public static List<Positions> find(
             final Path directory, final long sinceNs, final long untilNs, final LongConsumer onPosition) {
         try (JournalReader tail = openTail(directory);
                 SegmentCatalog catalog = SegmentCatalog.readOnly(tail.directory(), tail.journalId())) {
             final Checkpoint sealedEnd = tail.start();
-            long first = sealedEnd.position() + 1;
-            long last = mayReach(directory, first, untilNs) ? Long.MAX_VALUE : 0;
+            final Deque<Positions> runs = new ArrayDeque<>();
+            if (mayReach(directory, sealedEnd.position() + 1, untilNs)) {
+                runs.push(new Positions(sealedEnd.position() + 1, Long.MAX_VALUE));
+            }
             catalog.load(sealedEnd, tail.positionFirst() - 1);
             for (IndexedSegment segment = catalog.before(catalog.last());
                     segment != null;
@@ -53,11 +58,12 @@ public final class TimeSearch {
                 final IndexedSegment searched = segment;
                 onPosition.accept(segment.positionFirst());
                 if (catalog.await(() -> catalog.mayOverlap(searched, sinceNs, untilNs))) {
-                    first = segment.positionFirst();
-                    last = Math.max(last, segment.positionLast());
+                    final boolean isAdjacent = !runs.isEmpty() && runs.peek().first() == segment.positionLast() + 1;
+                    runs.push(new Positions(
+                            segment.positionFirst(), isAdjacent ? runs.pop().last() : segment.positionLast()));
                 }
             }
-            return last == 0 ? Optional.empty() : Optional.of(new Positions(first, last));
+            return List.copyOf(runs);
         }
     }
 

@@ -95,10 +95,8 @@ class EmptySegmentTest {
                 POSITION_LAST, JournalHash.of(path, 1, POSITION_LAST, false).positionLast());
         assertNull(new JournalRepair(path).look().damage());
         final long lateNs = TimeUnit.SECONDS.toNanos(POSITION_LAST);
-        assertTrue(TimeSearch.find(path, lateNs, lateNs, position -> {})
-                        .orElseThrow()
-                        .last()
-                >= POSITION_LAST);
+        assertTrue(
+                TimeSearch.find(path, lateNs, lateNs, position -> {}).getLast().last() >= POSITION_LAST);
         final JournalBackup.Result backup = JournalBackup.run(path, root.resolve("backups"), progress -> {});
         assertEquals(POSITION_LAST, backup.position());
     }

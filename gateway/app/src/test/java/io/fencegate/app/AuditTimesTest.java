@@ -101,7 +101,7 @@ class AuditTimesTest {
                 .count();
     }
 
-    /** The holder's fence is at the journal's start, and a reclaim makes the checkpoint's names useless. */
+    /** The holder's fence is at the journal's start, a reclaim makes the checkpoint's names useless, and the first segment has a time from the future. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aQueryForOneMinuteReadsLittleMoreOfAJournalThatIsTenTimesAsLarge(
@@ -116,8 +116,9 @@ class AuditTimesTest {
             throws IOException {
         final int writes = 7000;
         try (SampleJournal sample = new SampleJournal(journal, 1 << 20, 64 << 10)) {
-            sample.at(START);
+            sample.at(START.plusSeconds(86_400));
             sample.fence(0, "gone", 1, "nobody");
+            sample.at(START);
             sample.reclaim(0, 1);
             sample.fence(0, "orders", 2, "leader");
             for (int minute = 0; minute < minutes; minute++) {

@@ -15,6 +15,7 @@ import io.fencegate.journal.recovery.RecordView.Kind;
 import io.fencegate.journal.sender.Identity;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -38,6 +39,7 @@ final class FileQuery {
     private final boolean isCopy;
     private final boolean isFollowing;
     private final Gaps gaps;
+    private boolean hasFollowed;
 
     FileQuery(
             final Path journal,
@@ -64,11 +66,11 @@ final class FileQuery {
             // Before the scan, so that records which arrive after it cannot close the range.
             final Optional<Gap> afterEnd = isFollowing || isDamagedBackup ? Optional.empty() : findGapAfterEnd();
             // In this order, what retention removes during the search counts as removed.
-            final Optional<Positions> found = selection
+            final List<Positions> found = selection
                     .times()
                     .positions(journal, position -> progress.show("searching the times: position=" + position));
             final long first = Math.max(selection.from(), printRemoved() + 1);
-            found.ifPresent(positions ->
+            found.forEach(positions ->
                     printRetained(Math.max(first, positions.first()), Math.min(selection.to(), positions.last())));
             gaps.reportUnknownSenders();
             afterEnd.ifPresent(gaps::report);
@@ -80,7 +82,7 @@ final class FileQuery {
             rows.printNotice("no matching record is in the time range:"
                     + selection.times().describe());
         }
-        if (selection.isIncidents() && !isFollowing) {
+        if (selection.isIncidents() && !hasFollowed) {
             rows.printNotice(NOT_JOURNALED);
         }
         return gaps.exitCode();
@@ -143,7 +145,7 @@ final class FileQuery {
             progress.onRead(first, reader.position(), Math.min(last, reader.syncedPosition()));
         }
         progress.erase();
-        if (isFollowing) {
+        if (isFollowing && last == selection.to()) {
             follow(reader, handler);
         } else if (!reader.isDone()) {
             printTornTail(reader.cut());
@@ -169,6 +171,7 @@ final class FileQuery {
     }
 
     private void follow(final JournalReader reader, final RecordHandler handler) {
+        hasFollowed = true;
         gaps.reportUnknownSenders();
         if (selection.isIncidents()) {
             rows.printNotice(NOT_JOURNALED);

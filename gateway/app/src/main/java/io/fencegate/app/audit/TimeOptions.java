@@ -7,7 +7,7 @@ import io.fencegate.journal.TimeSearch.Positions;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZonedDateTime;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Option;
@@ -65,14 +65,14 @@ public final class TimeOptions {
     }
 
     /**
-     * Returns the positions to read from a journal directory, or empty if no record can be in the range.
+     * Returns the ranges of positions to read from a journal directory, in ascending order.
      *
      * @param onPosition receives the search's progress
      */
-    public Optional<Positions> positions(final Path journal, final LongConsumer onPosition) {
+    public List<Positions> positions(final Path journal, final LongConsumer onPosition) {
         return isGiven()
                 ? TimeSearch.find(journal, sinceNs, untilNs, onPosition)
-                : Optional.of(new Positions(1, Long.MAX_VALUE));
+                : List.of(new Positions(1, Long.MAX_VALUE));
     }
 
     /** Returns whether the range overlaps another, in nanoseconds since the epoch. */

@@ -109,7 +109,8 @@ public final class TimelineCommand extends JournalDirectoryCommand {
             }
             final TimelineBuilder builder = new TimelineBuilder(timeline, times);
             for (final History.Part part : parts) {
-                times.positions(part.journal(), position -> {})
+                times.positions(part.journal(), position -> {}).stream()
+                        .reduce((earlier, later) -> new Positions(earlier.first(), later.last()))
                         .filter(found -> found.first() <= part.last())
                         .map(found -> new Positions(found.first(), Math.min(found.last(), part.last())))
                         .ifPresent(positions -> read(part.journal(), positions, builder));
