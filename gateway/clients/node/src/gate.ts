@@ -90,7 +90,16 @@ export class Gate {
   semaphore(name: string, permits: number, options: Pick<LockOptions, "ttlMs"> = {}): Semaphore {
     checkOptions(options, "ttlMs");
     const { ttlMs = this.#locks.defaultTtlMs } = options;
-    const slots = { pool: this.#pool, locks: this.#locks, name, permits, ttlMs, current: permits, isChecked: false };
+    const slots = {
+      pool: this.#pool,
+      locks: this.#locks,
+      name,
+      permits,
+      ttlMs,
+      current: permits,
+      isStored: false,
+      isChecked: false,
+    };
     return new Semaphore(slots, this.#closing.signal);
   }
 

@@ -36,7 +36,7 @@ export interface AcquireOptions extends LockOptions {
 const STARTS_AGAIN = ["LEASE_LOST", "STALE_TOKEN", "WAIT_CANCELLED", "REQUEST_TOO_OLD"];
 const STARTS_MAX = 3;
 /** Concurrent acquires of one name need an ID each, so any more wait in the gate. */
-const ACQUIRES_PER_NAME = 32;
+export const ACQUIRES_PER_NAME = 32;
 /** With more acquires in progress, a new one goes through its lane's window before it blocks. */
 const BURST_SIZE = 32;
 /** How long closing waits for writes and jobs, and then again for releases. */

@@ -9,7 +9,7 @@ import { InvalidRequestError, LockTakenError, PermitsMismatchError, UnreachableE
 import { Exchange } from "./exchange.js";
 import type { HeldLock, Permit } from "./held.js";
 import { nameOf, readPages, waiterOf } from "./inspection.js";
-import type { AcquireOptions, Locks } from "./locks.js";
+import { type AcquireOptions, ACQUIRES_PER_NAME, type Locks } from "./locks.js";
 import type { Pool } from "./pool.js";
 import type { Words } from "./resp.js";
 import { now, waitAtMost } from "./runtime.js";
@@ -42,6 +42,7 @@ export interface Slots {
   readonly ttlMs: number;
   /** The number that the last check has found, which is higher than `permits` after an increase. */
   current: number;
+  isStored: boolean;
   isChecked: boolean;
 }
 
@@ -50,6 +51,8 @@ export class SlotsCall {
   readonly #briefTtlMs: number;
   /** Of a slot that was tried since the latest list. */
   #outage: UnreachableError | undefined;
+  /** Until a slot gets it. */
+  #claim: HeldLock | undefined;
 
   constructor(
     private readonly slots: Slots,
@@ -61,6 +64,14 @@ export class SlotsCall {
   }
 
   async acquire(): Promise<Permit> {
+    try {
+      return await this.#acquire();
+    } finally {
+      this.#dropClaim();
+    }
+  }
+
+  async #acquire(): Promise<Permit> {
     if (!this.slots.isChecked) {
       await this.#check();
     }
@@ -165,10 +176,14 @@ export class SlotsCall {
             await this.#check(); // The first waiter keeps up, unless this caller's number is outdated.
             continue;
           }
-          if (ahead < free.length) {
+          if (ahead < free.length && queued > Math.min(ownWaiters.length, ACQUIRES_PER_NAME)) {
             ahead = Math.max(ahead, await this.#clientsAhead(queued, free.length, queuedAt));
           }
-          const permit = ahead < free.length && (await this.#tryEach(free.slice(randomInt(ahead, free.length)), 1));
+          if (ahead >= free.length && ahead < this.slots.permits && !this.slots.isStored) {
+            await this.#agree(randomInt(PERMITS_MAX)); // Later, it would keep a slot idle.
+          }
+          // The first waiter tries the lowest slot.
+          const permit = ahead < free.length && (await this.#tryEach(shuffled(free.slice(1)).slice(0, FIRST_TRIES)));
           if (permit) {
             return permit;
           }
@@ -212,7 +227,7 @@ export class SlotsCall {
   /** Tries the lowest slot, and then the others in random order, so that concurrent callers spread out. */
   async #take(free: number[], isFirstWaiter: boolean): Promise<Permit | undefined> {
     for (let tries = FIRST_TRIES; ; tries *= 2) {
-      const permit = await this.#tryEach(free, tries);
+      const permit = await this.#tryEach([...free.slice(0, 1), ...shuffled(free.slice(1))].slice(0, tries));
       if (permit || this.#outage) {
         return permit;
       }
@@ -225,10 +240,9 @@ export class SlotsCall {
   }
 
   /** Slots may be in different partitions, so the outage of one does not end the round. */
-  async #tryEach(free: number[], tries: number): Promise<Permit | undefined> {
-    const untried = [...free];
-    for (let count = 0, outages = 0; count < Math.min(tries, free.length); count++) {
-      const [slot] = untried.splice(count === 0 ? 0 : randomInt(untried.length), 1) as [number];
+  async #tryEach(slots: number[]): Promise<Permit | undefined> {
+    let outages = 0;
+    for (const slot of slots) {
       try {
         return Object.assign(await this.#try(slot, this.isForJob), { slot });
       } catch (error) {
@@ -304,13 +318,40 @@ export class SlotsCall {
     if (counts) {
       return true;
     }
-    permit.attach(await this.#claim(permit.slot));
-    // Of two callers that disagree, at least one sees the other's claim.
-    return (await this.#claims()).every((permits) => permits === this.slots.permits);
+    await this.#agree(permit.slot);
+    if (!this.#claim) {
+      return false;
+    }
+    permit.attach(this.#claim);
+    this.#claim = undefined;
+    return true;
+  }
+
+  /** Takes a claim, and keeps it unless another number is claimed too. If two disagree, one sees the other. */
+  async #agree(index: number): Promise<void> {
+    if (this.#claim) {
+      return;
+    }
+    this.#claim = await this.#takeClaim(index);
+    let isAgreed = false;
+    try {
+      isAgreed = (await this.#claims()).every((permits) => permits === this.slots.permits);
+    } finally {
+      if (!isAgreed) {
+        this.#dropClaim();
+      }
+    }
+  }
+
+  #dropClaim(): void {
+    if (this.#claim) {
+      void discard(this.#claim);
+      this.#claim = undefined;
+    }
   }
 
   /** The slot's previous holder may still have its claim, and a claim's partition may be down. */
-  async #claim(slot: number): Promise<HeldLock> {
+  async #takeClaim(slot: number): Promise<HeldLock> {
     for (let index = slot, outages = 0; ; index += PERMITS_MAX) {
       try {
         return await this.#try(`~${hex(this.slots.permits)}${hex(index)}`, this.isForJob);
@@ -331,6 +372,7 @@ export class SlotsCall {
       throw this.#mismatch(permits);
     }
     this.slots.current = permits;
+    this.slots.isStored = counts !== undefined;
     return counts;
   }
 
@@ -381,6 +423,11 @@ export class SlotsCall {
     const options = { deadline: this.wait.deadline, cancellation: this.cancellation };
     return new Exchange(this.slots.pool, options).send(words, blockMs);
   }
+}
+
+function shuffled(slots: number[]): number[] {
+  const rest = [...slots];
+  return slots.flatMap(() => rest.splice(randomInt(rest.length), 1));
 }
 
 function hex(value: number): string {

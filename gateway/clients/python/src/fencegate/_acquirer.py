@@ -20,7 +20,7 @@ from ._tasks import Limiter, Operation
 
 _STARTS_AGAIN = frozenset({"LEASE_LOST", "STALE_TOKEN", "WAIT_CANCELLED", "REQUEST_TOO_OLD"})
 _STARTS_MAX = 3
-_ACQUIRES_PER_NAME_MAX = 32  # Each takes an ID, so further ones wait here.
+ACQUIRES_PER_NAME_MAX = 32  # Each takes an ID, so further ones wait here.
 _BURST_MIN = 32  # With more acquires in progress, a new one goes through the window before it blocks.
 
 
@@ -80,7 +80,7 @@ class Acquirer:
     ) -> Operation[tuple[Lease, Job]]:
         lane = self._pool.lanes["FG.ACQUIRE"]
         key = (request.name, is_try)
-        queue = self._queues.setdefault(key, _NameQueue(_ACQUIRES_PER_NAME_MAX))
+        queue = self._queues.setdefault(key, _NameQueue(ACQUIRES_PER_NAME_MAX))
         is_admitted = False
         try:
             if is_try:

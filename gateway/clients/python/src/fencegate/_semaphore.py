@@ -13,6 +13,7 @@ from time import monotonic
 from typing import Any, NamedTuple
 
 from . import _reads, _writes
+from ._acquirer import ACQUIRES_PER_NAME_MAX
 from ._client import Call, Client, Clients
 from ._errors import InvalidRequest, LockTaken, PermitsMismatch, Unreachable
 from ._exchange import Exchange
@@ -58,6 +59,7 @@ class BaseSemaphore:
         self._permits = permits
         self._ttl = clients.settings.ttl_or_default(ttl)
         self._current = permits  # The number that the last check has found, which is higher after an increase.
+        self._is_stored = False
         self._is_checked = False
         check_seconds("ttl", self._ttl, TTL_MIN)
 
@@ -98,9 +100,17 @@ class _Steps:
         self._pool = client.pool
         self._locks = client.locks
         self._wait = wait
+        self._claim: Lease | None = None  # Until a slot gets it.
         self._outage: Unreachable | None = None  # Of a slot that was tried since the latest list.
 
     def acquire(self) -> Operation[Grant]:
+        try:
+            return (yield from self._acquire())
+        finally:
+            if self._claim:
+                self._locks.discard(self._claim)
+
+    def _acquire(self) -> Operation[Grant]:
         if not self._semaphore._is_checked:
             yield from self._check()
         while True:
@@ -185,9 +195,12 @@ class _Steps:
                     if len(free) <= 1:  # The first waiter keeps up, unless this caller's number is outdated.
                         yield from self._check()
                         continue
-                    if ahead < len(free):
+                    if ahead < len(free) and queued > min(len(own_waiters), ACQUIRES_PER_NAME_MAX):
                         ahead = max(ahead, (yield from self._clients_ahead(queued, len(free), queued_at)))
-                    if free[ahead:] and (grant := (yield from self._try_each([jitter.choice(free[ahead:])]))):
+                    if len(free) <= ahead < self._permits and not (self._claim or self._semaphore._is_stored):
+                        yield from self._agree(jitter.randrange(_PERMITS_MAX))  # Later, it would keep a slot idle.
+                    others = jitter.sample(free[1:], min(_FIRST_TRIES, len(free) - 1))  # The lowest is left.
+                    if ahead < len(free) and (grant := (yield from self._try_each(others))):
                         return grant
                 pause = min(max(ahead * _LOOK_PER_WAITER, _SHORT_WAIT), _LOOK_MAX)
 
@@ -277,11 +290,22 @@ class _Steps:
             return False
         if counts:
             return True
-        grant.lease.claim = yield from self._claim(grant.slot)
-        # Of two callers that disagree, at least one sees the other's claim.
-        return set((yield from self._send("FG.CLAIMS", self._name))) <= {self._permits}
+        is_agreed = self._claim is not None or (yield from self._agree(grant.slot))
+        grant.lease.claim, self._claim = self._claim, None
+        return is_agreed
 
-    def _claim(self, index: int) -> Operation[Lease]:
+    def _agree(self, index: int) -> Operation[bool]:
+        """Takes a claim, and keeps it unless another number is claimed too. If two disagree, one sees the other."""
+        claim = yield from self._take_claim(index)
+        try:
+            if set((yield from self._send("FG.CLAIMS", self._name))) <= {self._permits}:
+                self._claim = claim
+        finally:
+            if not self._claim:
+                self._locks.discard(claim)
+        return self._claim is not None
+
+    def _take_claim(self, index: int) -> Operation[Lease]:
         """The slot's previous holder may still have its claim, and a claim's partition may be down."""
         outages = 0
         while True:
@@ -301,7 +325,7 @@ class _Steps:
         permits = counts.permits if counts else self._permits
         if permits < self._permits or (permits > self._permits and not self._semaphore._is_checked):
             raise self._mismatch(permits)
-        self._semaphore._current = permits
+        self._semaphore._current, self._semaphore._is_stored = permits, counts is not None
         return counts
 
     def _mismatch(self, permits: int) -> PermitsMismatch:

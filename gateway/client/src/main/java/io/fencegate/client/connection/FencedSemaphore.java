@@ -97,6 +97,15 @@ public final class FencedSemaphore {
     }
 
     private Optional<Permit> acquire(final Deadline deadline) throws InterruptedException {
+        try {
+            return Optional.ofNullable(acquireAndReport(deadline));
+        } catch (final Error error) {
+            table.loseAllIfOutOfMemory(error);
+            throw error;
+        }
+    }
+
+    private Permit acquireAndReport(final Deadline deadline) throws InterruptedException {
         Permit permit = null;
         boolean hasFailed = false;
         try {
@@ -104,14 +113,10 @@ public final class FencedSemaphore {
                 throw new InterruptedException();
             }
             permit = slots.acquire(deadline);
-            return Optional.ofNullable(permit);
-        } catch (final RuntimeException failure) {
+            return permit;
+        } catch (final RuntimeException | Error failure) {
             hasFailed = true;
             throw failure;
-        } catch (final Error error) {
-            hasFailed = true;
-            table.loseAllIfOutOfMemory(error);
-            throw error;
         } finally {
             table.report(name(), permit != null, hasFailed, deadline.startNs());
         }

@@ -12,6 +12,7 @@ import io.fencegate.client.semaphore.StoredPermits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +40,43 @@ final class PermitCount {
     private volatile SemaphoreNames current;
 
     private volatile boolean isChecked;
+    private volatile boolean isStored;
+
+    /** The claim of one call, until a slot gets it. Closing it releases a claim that is left. Not thread-safe. */
+    final class Claim implements AutoCloseable {
+        private HeldLock lock;
+
+        /** Takes it during a wait, because later that would keep a slot idle. */
+        void takeEarly(final Deadline deadline) throws InterruptedException {
+            if (!isStored) {
+                agree(ThreadLocalRandom.current().nextInt(SemaphoreNames.PERMITS_MAX), deadline);
+            }
+        }
+
+        /** Takes it, and keeps it unless another number is claimed too. */
+        private boolean agree(final int index, final Deadline deadline) throws InterruptedException {
+            boolean isAgreed = lock != null;
+            try {
+                if (!isAgreed) {
+                    lock = claim(index, deadline);
+                    isAgreed = otherOf(claims(deadline)).isEmpty();
+                }
+                return isAgreed;
+            } finally {
+                if (!isAgreed) {
+                    close();
+                }
+            }
+        }
+
+        @Override
+        public void close() {
+            if (lock != null) {
+                lock.closeInBackground();
+                lock = null;
+            }
+        }
+    }
 
     /** {@code ttl} is that of the locks that it takes. */
     PermitCount(
@@ -77,7 +115,7 @@ final class PermitCount {
     }
 
     /** Returns null if a reduction has removed the caller's slot, or another number is claimed. It must then check again. */
-    Permit admit(final Permit slot, final Deadline deadline) throws InterruptedException {
+    Permit admit(final Permit slot, final Claim claim, final Deadline deadline) throws InterruptedException {
         final Optional<StoredPermits> stored = follow(deadline);
         if (slot.slot() >= stored.map(StoredPermits::permits).orElse(names.permits())) {
             return null;
@@ -85,9 +123,13 @@ final class PermitCount {
         if (stored.isPresent()) {
             return slot;
         }
-        final HeldLock claim = claim(slot.slot(), deadline);
-        slot.lock().tenure().onEnded(claim::release);
-        return otherOf(claims(deadline)).isEmpty() ? new Permit(slot.slot(), List.of(claim, slot.lock())) : null;
+        if (!claim.agree(slot.slot(), deadline)) {
+            return null;
+        }
+        final Permit permit = new Permit(slot.slot(), List.of(claim.lock, slot.lock()));
+        slot.lock().tenure().onEnded(claim.lock::release);
+        claim.lock = null;
+        return permit;
     }
 
     /** The slot's previous holder may still have its claim, and a claim's partition may be down. */
@@ -114,6 +156,7 @@ final class PermitCount {
             throw mismatch(permits);
         }
         current = new SemaphoreNames(names.name(), permits);
+        isStored = stored.isPresent();
         return stored;
     }
 

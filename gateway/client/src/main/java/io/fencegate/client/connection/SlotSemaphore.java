@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -83,12 +82,12 @@ final class SlotSemaphore {
     /** Returns a slot, or null if there was none in time. It waits through an outage, unless that lasts to the end. */
     Permit acquire(final Deadline deadline) throws InterruptedException {
         while (true) {
-            try {
-                final Permit slot = takeAny(deadline);
+            try (PermitCount.Claim claim = count.new Claim()) {
+                final Permit slot = takeAny(claim, deadline);
                 if (slot == null) {
                     return null;
                 }
-                final Permit permit = admit(slot, deadline);
+                final Permit permit = admit(slot, claim, deadline);
                 if (permit != null) {
                     return permit;
                 }
@@ -100,7 +99,7 @@ final class SlotSemaphore {
     }
 
     /** Returns a slot for which the number of permits has yet to be checked, or null. */
-    private Permit takeAny(final Deadline deadline) throws InterruptedException {
+    private Permit takeAny(final PermitCount.Claim claim, final Deadline deadline) throws InterruptedException {
         if (!count.isChecked()) {
             count.check(deadline);
         }
@@ -112,7 +111,7 @@ final class SlotSemaphore {
         if (deadline.hasPassed()) {
             // The slots may only seem taken, because this caller's number is outdated.
             count.check(deadline);
-            return listed.equals(count.current()) ? null : takeAny(deadline);
+            return listed.equals(count.current()) ? null : takeAny(claim, deadline);
         }
         final long queuedNs = System.nanoTime();
         final LockRequest request =
@@ -120,7 +119,7 @@ final class SlotSemaphore {
         final CompletableFuture<Optional<HeldLock>> turn =
                 new FencedMutex(table, queries, request).tryAcquireAsync(deadline.remaining());
         try {
-            Permit slot = lookUntil(turn, queuedNs, deadline);
+            Permit slot = lookUntil(turn, queuedNs, claim, deadline);
             if (slot == null && Futures.join(turn).isPresent()) {
                 do {
                     slot = awaitFirstFree(deadline);
@@ -134,7 +133,11 @@ final class SlotSemaphore {
     }
 
     /** Runs while the caller awaits the queue. Returns null once that wait has ended. */
-    private Permit lookUntil(final CompletableFuture<?> turn, final long queuedNs, final Deadline deadline)
+    private Permit lookUntil(
+            final CompletableFuture<?> turn,
+            final long queuedNs,
+            final PermitCount.Claim claim,
+            final Deadline deadline)
             throws InterruptedException {
         long pauseMs = LOOK_MIN_MS;
         while (!await(turn, pauseMs)) {
@@ -151,11 +154,14 @@ final class SlotSemaphore {
                     }
                     ahead = Math.max(ahead, clientsAhead(free, queuedNs, deadline));
                     if (ahead < size) {
-                        final int chosen = ThreadLocalRandom.current().nextInt(ahead, size);
-                        final Permit slot = tryEach(List.of(free.slots().get(chosen)), deadline);
+                        // The first waiter tries the lowest slot.
+                        final Permit slot = tryEach(
+                                order(free, 1 + FIRST_ATTEMPTS).stream().skip(1).toList(), deadline);
                         if (slot != null) {
                             return slot;
                         }
+                    } else if (ahead < names.permits()) {
+                        claim.takeEarly(deadline);
                     }
                 }
                 pauseMs = Math.clamp((long) ahead * LOOK_MS_PER_WAITER, LOOK_MIN_MS, LOOK_MAX_MS);
@@ -236,9 +242,7 @@ final class SlotSemaphore {
         FreeSlots free = listed;
         int attempts = FIRST_ATTEMPTS;
         while (!free.slots().isEmpty() && mayTake.test(free)) {
-            final List<Integer> order = new ArrayList<>(free.slots());
-            Collections.shuffle(order.subList(1, order.size()));
-            final Permit slot = tryEach(order.subList(0, Math.min(attempts, order.size())), deadline);
+            final Permit slot = tryEach(order(free, attempts), deadline);
             if (slot != null) {
                 return slot;
             }
@@ -250,6 +254,13 @@ final class SlotSemaphore {
             attempts = Math.min(2 * attempts, SemaphoreNames.PERMITS_MAX);
         }
         return null;
+    }
+
+    /** Returns the lowest slot, and then others at random, so that concurrent callers spread out. */
+    private static List<Integer> order(final FreeSlots free, final int limit) {
+        final List<Integer> order = new ArrayList<>(free.slots());
+        Collections.shuffle(order.subList(1, order.size()));
+        return order.subList(0, Math.min(limit, order.size()));
     }
 
     /** Slots may be in different partitions, so an outage counts only if no other slot is granted. */
@@ -278,9 +289,10 @@ final class SlotSemaphore {
     }
 
     /** Returns the permit if the number of permits allows it, and otherwise releases the slot. */
-    private Permit admit(final Permit slot, final Deadline deadline) throws InterruptedException {
+    private Permit admit(final Permit slot, final PermitCount.Claim claim, final Deadline deadline)
+            throws InterruptedException {
         try {
-            final Permit permit = count.admit(slot, deadline);
+            final Permit permit = count.admit(slot, claim, deadline);
             if (permit == null) {
                 slot.lock().release();
             }

@@ -131,7 +131,7 @@ class FullHeapTest {
             }
         }
 
-        /** A semaphore reads its number of permits after the grant. If it can still start that, it waits for room. */
+        /** A call that can still start its next step after the grant waits for room. */
         private void freeForBlockedCalls() {
             while (true) {
                 final long leftNs = isFull ? filledNs + BLOCKED_NS - System.nanoTime() : BLOCKED_NS;
