@@ -83,7 +83,7 @@ class FullHeapTest {
                         .anyMatch(frame -> frame.getMethodName().equals("getTask")));
     }
 
-    /** Keeps its heap full for longer than the TTL. */
+    /** Resigns while its heap is full for longer than the TTL. Renewals allocate nothing, so it might otherwise keep its lock. */
     static final class Election {
         private Election() {}
 
@@ -95,7 +95,7 @@ class FullHeapTest {
                 if (Boolean.getBoolean("afterWarmUp")) {
                     Await.until(FullHeapTest::areCallbackThreadsIdle);
                 }
-                FullHeap.keepFull(3_000, () -> {});
+                FullHeap.keepFull(3_000, candidate::resign);
                 Await.until(candidate::isLeader);
                 Await.until(() -> gate.read("heap").orElseThrow().token() > token);
                 gate.mutex("after").acquire().close();
