@@ -52,7 +52,7 @@ class DistantSemaphoreTest {
                 final double inUse = (double) WORKERS * JOB.toNanos() / (System.nanoTime() - startNs);
                 // At three round trips for each waiter, the queue alone would keep 8 in use. The margin is for a busy
                 // host.
-                assertTrue(inUse > 20, "inUse=" + inUse);
+                assertTrue(inUse > 30, "inUse=" + inUse);
                 assertTrue(runningMost.get() <= PERMITS, "runningMost=" + runningMost);
             } finally {
                 threads.shutdownNow();

@@ -10,7 +10,7 @@ interface FeedOutput extends AutoCloseable {
     /** Returns the terminal whose output takes the rows. */
     Terminal terminal();
 
-    /** Returns the bookmark at which an earlier run has stopped, or null. */
+    /** Returns the stored bookmark, or null. */
     FeedBookmark saved();
 
     /** Notes that the rows up to a bookmark are flushed. Stores it at the first call, and then a few times a second. */
