@@ -26,6 +26,7 @@ import javax.sql.DataSource;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -106,12 +107,29 @@ class FencedTransactionTemplateTest {
                     () -> theCommitOfAnotherManagerDoesNotCommitTheWork(database),
                     () -> theLeaseOutlastsTheTransactionOfAnotherManager(database),
                     this::anInnerTransactionOfTheSameManagerHasItsOwnFence);
-            final TransactionManagerScenarios managers = new TransactionManagerScenarios(database, this::takeOver);
-            assertAll(managers::runDirectly, managers::eachTargetOfARoutingDataSourceGetsItsTableOnFirstUse);
             if (kind == TestDatabase.Kind.POSTGRESQL) {
                 noLockOutlastsTheCommit(source);
-                managers.runBehindAPooler(database.startPooler());
             }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void fencesUnderEachTransactionManager(final TestDatabase.Kind kind) throws Exception {
+        try (TestDatabase database = TestDatabase.start(kind);
+                EmbeddedFencegate started = EmbeddedFencegate.start()) {
+            servers = started;
+            final TransactionManagerScenarios managers = new TransactionManagerScenarios(database, this::takeOver);
+            assertAll(managers::runDirectly, managers::eachTargetOfARoutingDataSourceGetsItsTableOnFirstUse);
+        }
+    }
+
+    @Test
+    void fencesBehindAPooler() throws Exception {
+        try (TestDatabase database = TestDatabase.start(TestDatabase.Kind.POSTGRESQL);
+                EmbeddedFencegate started = EmbeddedFencegate.start()) {
+            servers = started;
+            new TransactionManagerScenarios(database, this::takeOver).runBehindAPooler(database.startPooler());
         }
     }
 
