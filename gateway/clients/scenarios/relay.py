@@ -41,6 +41,7 @@ class Relay:
         self.is_silent = False
         self.is_of_earlier_release = False
         self.knows_settled = True
+        self.loses_settled = False  # Such a release succeeds without effect, as if the sequencer had lost it.
         self.hosts: list[int] = []  # The ports that FG.HOSTS reports. With the real ones, a client could go around.
         self.flowing = threading.Event()  # Requests wait while it is clear.
         self.flowing.set()
@@ -156,6 +157,8 @@ class Link:
             return [b"ECHO", OUTAGE]
         if command == b"FG.RELEASE" and words[-1] == b"SETTLED" and not relay.knows_settled:
             return [*words[:-1], b"UNKNOWN"]
+        if command == b"FG.RELEASE" and words[-1] == b"SETTLED" and relay.loses_settled:
+            return [b"ECHO", b"OK"]
         if command == b"FG.HOSTS":
             return [b"FG.UNKNOWN"]
         if relay.is_of_earlier_release and command == b"FG.MULTIPLEX":

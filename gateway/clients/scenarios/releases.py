@@ -48,6 +48,17 @@ def release_is_plain_at_a_proxy_without_settled_releases(run: Run) -> None:
 
 
 @scenario
+def settled_token_is_not_used_again_if_the_sequencer_loses_its_release(run: Run) -> None:
+    (relay, client), name = run.relayed_client(), run.name
+    relay.loses_settled = True
+    first = write_under_lock(client, name)
+    equal(run.servers.lease(name, "token"), first)
+    second = int(client.call("lock", name, timeout=0))
+    assert second > first
+    equal(fence(run), second)
+
+
+@scenario
 def any_acquire_may_follow_a_release_that_does_not_wait(run: Run) -> None:
     (relay, client), name = run.relayed_client(), run.name
     tokens = [write_under_lock(client, name, wait=False) for _ in range(3)]

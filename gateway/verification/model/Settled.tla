@@ -84,6 +84,14 @@ Revoke ==
         /\ tenures' = [tenures EXCEPT ![t].state = "granted", ![t].isTicket = TRUE]
         /\ UNCHANGED <<saved, jumps, gatewayVars, checkVars>>
 
+(* A holder that acquires again gets its own lease. The log may have lost that lease's release. *)
+GrantAgain(t) ==
+    /\ log.lease = t
+    /\ tenures[t].state = "settled"
+    /\ Broken = "a client never uses a settled token again"
+    /\ tenures' = [tenures EXCEPT ![t].state = "granted"]
+    /\ UNCHANGED <<sequencerVars, gatewayVars, checkVars>>
+
 (* The command may arrive late, and again. *)
 ReleaseSettled(t) ==
     /\ tenures[t].state = "settled"
@@ -220,7 +228,7 @@ Next ==
     \/ Restart \/ Restore \/ RollBack \/ Reconnect
     \/ \E t \in Tokens :
         \/ Open(t) \/ SkipOpen(t) \/ Write(t) \/ LoseWrite(t) \/ ShareTicket(t) \/ LateWrite(t) \/ LateOpen(t)
-        \/ Settle(t) \/ ReleaseSettled(t)
+        \/ Settle(t) \/ ReleaseSettled(t) \/ GrantAgain(t)
 
 Spec == Init /\ [][Next]_vars
 

@@ -81,6 +81,8 @@ export class Locks {
   readonly #unawaited = new Map<string, Promise<unknown>>();
   #acquiring = 0;
   #serial = 0;
+  /** The highest token that was released as settled. */
+  #settledToken = 0n;
   #outageUntil = 0;
 
   constructor(
@@ -182,6 +184,7 @@ export class Locks {
     const ids = this.#ids;
     const [id, giveBack] = ids.take(name);
     const nextId = (): RequestId => ["ID", id, "SERIAL", this.#serial++];
+    let tokenFloor = this.#settledToken;
     for (let failures = 0; ;) {
       const request = nextId();
       const startedAt = now();
@@ -190,6 +193,12 @@ export class Locks {
       try {
         const grant = await acquire.request(request, waitMs, this.#acquiring > BURST_SIZE, nextId);
         acquire.cancellation.throwIfAborted();
+        if (grant && grant.token <= tokenFloor) {
+          // The sequencer may have lost its settled release, and a successor may rely on that.
+          tokenFloor = grant.token;
+          await exchange.send(["FG.RELEASE", grant.lease.ticket]);
+          continue;
+        }
         if (grant) {
           return this.#keep(grant, { isRenewed: acquire.terms.renew, isForJob }, giveBack);
         }
@@ -225,6 +234,9 @@ export class Locks {
   #keep(grant: Grant, use: { isRenewed: boolean; isForJob: boolean }, giveBack: () => void): HeldLock {
     const held: HeldLock = new HeldLock(this.pool, grant, use, ({ isSettled, isAwaited }) => {
       this.#held.delete(held);
+      if (isSettled && grant.token > this.#settledToken) {
+        this.#settledToken = grant.token;
+      }
       const released = this.#track(release(this.pool, grant, isSettled, giveBack));
       if (!isAwaited) {
         void this.#trackUnawaited(grant.name, released);

@@ -117,6 +117,7 @@ class Acquirer:
         request_id, give_back = self._ids.take(request.name)
         failures = 0
         is_refused = False
+        token_floor = self._pool.settled_token
         try:
             while True:
                 identity = ("ID", request_id, "SERIAL", next(self._serials))
@@ -124,7 +125,12 @@ class Acquirer:
                 wait = min(max(end - started_at, 0), TIME_MAX)
                 try:
                     if lease := (yield from self._await_grant(exchange, request, wait, identity)):
-                        return lease, give_back
+                        if lease.token > token_floor:
+                            return lease, give_back
+                        # The sequencer may have lost its settled release, and a successor may rely on that.
+                        token_floor = lease.token
+                        yield from exchange.send("FG.RELEASE", lease.ticket)
+                        continue
                 except FencegateError as error:
                     if error.verdict == "GRANTS_WITHHELD" and wait == TIME_MAX:
                         continue

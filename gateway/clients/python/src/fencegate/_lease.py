@@ -135,6 +135,7 @@ class Lease:
         rest_ms = math.ceil((self.minimum_end - monotonic()) * 1000)
         # The proxy may not know of a deletion, and would tell the next holder that a record keeps the fence.
         if rest_ms <= 0 and not (self.unsettled_writes or self.has_deleted or self._loss):
+            self.pool.settled_token = max(self.pool.settled_token, self.token)
             try:
                 yield from exchange.send("FG.RELEASE", self.ticket, "SETTLED")
             except FencegateError as error:

@@ -80,6 +80,7 @@ class Pool:
             **dict.fromkeys(("FG.READ", "FG.FEED", "FG.GET", "FG.LIST"), Lane("records", 32)),
         }
         self.former = FormerConnection()
+        self.settled_token = 0  # The highest that was released as settled.
         self._reactor = reactor
         self._settings = settings
         self._proxies = Proxies(settings.hosts)

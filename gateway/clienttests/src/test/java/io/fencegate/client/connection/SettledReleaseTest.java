@@ -143,6 +143,21 @@ class SettledReleaseTest {
         assertEquals(1, takeRequests());
     }
 
+    /** An older lease under the connection's ID looks like one whose settled release the sequencer has lost. */
+    @Test
+    void aLeaseFromBeforeASettledReleaseIsNotUsed() throws InterruptedException {
+        try (FencegateClient twin =
+                FencegateClient.connect(servers.clientConfig().withClientId(gate.clientId()))) {
+            final Grant old = twin.acquire(name, HOUR, Duration.ZERO).grant();
+            try (HeldLock later = gate.mutex(name + "-later").acquire()) {
+                later.write(bytes("settled"));
+            }
+            try (HeldLock held = mutex.tryAcquire(Duration.ZERO).orElseThrow()) {
+                assertTrue(held.token() > old.token());
+            }
+        }
+    }
+
     @Test
     void theLockAfterATicketFencesIt() throws InterruptedException {
         try (FencegateClient client = FencegateClient.connect(servers.clientConfig())) {

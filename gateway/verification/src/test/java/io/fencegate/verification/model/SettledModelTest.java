@@ -29,6 +29,7 @@ class SettledModelTest {
             new Rule("a ticket is never settled", 2, 1, 0),
             new Rule("a mark names the gateway's run", 3, 2, 0),
             new Rule("a new term ends the marks", 3, 1, 1),
+            new Rule("a client never uses a settled token again", 2, 1, 1),
             new Rule("a raised floor ends the marks", 3, 1, 3));
 
     @TempDir

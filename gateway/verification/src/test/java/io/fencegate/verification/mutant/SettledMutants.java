@@ -20,7 +20,14 @@ final class SettledMutants {
                                     + " return tokens.isSinceLastJump(releasedTokens[slot]) ? marks[slot] : 0L; }")),
             of(
                     "a mark outlasts the loss of the log's tail",
-                    Patch.body("io.fencegate.core.lease.order.TokenSequence", "isSinceLastJump", "{ return true; }")));
+                    Patch.body("io.fencegate.core.lease.order.TokenSequence", "isSinceLastJump", "{ return true; }")),
+            new Mutant(
+                    "a client uses a settled token again",
+                    "S3",
+                    70_134,
+                    1,
+                    SimulationMode.SETTLED,
+                    List.of(Patch.body("io.fencegate.client.session.lease.SettledTokens", "add", "{ }"))));
 
     private SettledMutants() {}
 

@@ -23,6 +23,12 @@ class SettledSimulatorTest {
         assertCovered(totals, SimulationMode.SETTLED.faultKinds(), Property.S3, Property.S4, Property.EXCLUSION);
     }
 
+    /** In this seed the sequencer loses a settled release, and its client acquires the resource again. */
+    @Test
+    void aSettledTokenStaysUnusedAfterTheLogLosesItsRelease() throws InterruptedException {
+        assertSeedsPass(SimulationMode.SETTLED, 70_134, 1);
+    }
+
     @Test
     void aSeedDecidesEverything() {
         assertDeterministic(SimulationMode.SETTLED, 1);

@@ -8,6 +8,7 @@ import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.Fence;
 import io.fencegate.client.session.lease.KeeperNews;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.SettledTokens;
 import io.fencegate.client.session.writer.Marks;
 import io.fencegate.client.session.writer.SessionPort;
 import io.fencegate.client.session.writer.StopReason;
@@ -43,6 +44,7 @@ final class Holding implements LeaseMachine.Listener {
     private final SimulatedClient client;
     private final CallLog calls;
     private final LeaseMachine lease;
+    private final SettledTokens.Check settledCheck;
 
     /** The operation whose result is awaited, or {@code IDLE}. */
     private LeaseMachine.State operation = LeaseMachine.State.IDLE;
@@ -70,6 +72,7 @@ final class Holding implements LeaseMachine.Listener {
         this.calls = calls;
         this.log = client.newLogUser(resource);
         this.lease = new LeaseMachine(engine, resource, this);
+        this.settledCheck = client.settledTokens.newCheck();
     }
 
     /** Whether the client may ask for the lease. */
@@ -95,6 +98,7 @@ final class Holding implements LeaseMachine.Listener {
 
     void acquire(final long ttlMs, final long waitMs) {
         sealRetry = new SealRetry();
+        settledCheck.onAcquire();
         startAcquire(ttlMs, waitMs);
     }
 
@@ -120,11 +124,18 @@ final class Holding implements LeaseMachine.Listener {
         }
         final Grant held = grant;
         final long mark = lock.isShared ? Marks.NONE : writer.settledMark();
-        onReleaseCalled();
+        if (mark != Marks.NONE) {
+            client.settledTokens.add(held.token());
+        }
+        releaseForGood(held, mark);
+        return true;
+    }
+
+    private void releaseForGood(final Grant held, final long mark) {
+        onReleaseCalled(held);
         forgetGrant();
         operation = LeaseMachine.State.RELEASING;
         lease.release(held, 0, mark, client.realNs());
-        return true;
     }
 
     private void startAcquire(final long ttlMs, final long waitMs) {
@@ -140,15 +151,15 @@ final class Holding implements LeaseMachine.Listener {
 
     void release(final long delayMs) {
         if (grant != null && operation == LeaseMachine.State.IDLE) {
-            onReleaseCalled();
+            onReleaseCalled(grant);
             operation = LeaseMachine.State.RELEASING;
             lease.release(grant, delayMs, client.realNs());
         }
     }
 
-    private void onReleaseCalled() {
+    private void onReleaseCalled(final Grant held) {
         op = calls.nextOp();
-        calls.onCalled(EventKind.RELEASE_CALLED, op, grant);
+        calls.onCalled(EventKind.RELEASE_CALLED, op, held);
     }
 
     void write(final int count) {
@@ -226,8 +237,13 @@ final class Holding implements LeaseMachine.Listener {
                 isLost = true;
             }
         }
-        if (lease.state() == LeaseMachine.State.GRANTED) {
+        if (lease.state() != LeaseMachine.State.GRANTED) {
+            return;
+        }
+        if (settledCheck.accepts(lease.grant().token())) {
             keepAndOpen();
+        } else {
+            releaseForGood(lease.grant(), Marks.NONE);
         }
     }
 
@@ -300,7 +316,7 @@ final class Holding implements LeaseMachine.Listener {
             }
         }
         if (step != healStep && step.kind() == CommandKind.RELEASE) {
-            onReleaseCalled();
+            onReleaseCalled(grant);
         } else if (step != healStep && step.kind() == CommandKind.ACQUIRE) {
             op = calls.onAcquireCalled(resource, client.clientId());
         }

@@ -6,6 +6,7 @@ import io.fencegate.client.session.PatientClock;
 import io.fencegate.client.session.RequestIds;
 import io.fencegate.client.session.engine.LeaseEngine;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.SettledTokens;
 import io.fencegate.client.session.writer.Marks;
 import io.fencegate.client.session.writer.SessionPort;
 import io.fencegate.client.session.writer.WindowPool;
@@ -37,6 +38,8 @@ public final class SimulatedClient extends Actor {
     private static final int PAYLOADS_LENGTH_MAX = 4096;
     private static final int COMMAND_WINDOW = 3;
     private static final int HEALING_PERCENT = 80;
+
+    final SettledTokens settledTokens = new SettledTokens();
 
     private final Map<String, Holding> holdings = new TreeMap<>();
     private final WriterSessions writers = new WriterSessions();

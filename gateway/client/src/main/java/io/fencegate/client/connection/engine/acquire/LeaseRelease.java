@@ -6,6 +6,7 @@ import io.fencegate.client.connection.engine.lock.LockSlot;
 import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
+import io.fencegate.client.session.writer.Marks;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -59,7 +60,11 @@ final class LeaseRelease {
             return state;
         }
         final long delayMs = Math.min(LockRequest.ceilMs(delayNs), DELAY_MAX_MS);
-        tenure.lease().release(tenure.granted(), delayMs, tenure.releaseMark(), nowNs);
+        final long mark = tenure.releaseMark();
+        if (mark != Marks.NONE) {
+            slot.settledTokens().add(tenure.granted().token());
+        }
+        tenure.lease().release(tenure.granted(), delayMs, mark, nowNs);
         return State.PENDING;
     }
 

@@ -48,6 +48,7 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
         super(loop, slot, waiter);
         acquire = new LeaseAcquire(this, loop, slot, waiter);
         release = new LeaseRelease(this, loop, slot);
+        slot.settledCheck().onAcquire();
     }
 
     @Override
@@ -61,7 +62,7 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
 
     private State onGranted(final long nowNs) {
         granted = lease.grant();
-        if (waiter.isDone()) {
+        if (waiter.isDone() || !slot.settledCheck().accepts(granted.token())) {
             return State.RELEASING;
         }
         final LockRequest request = waiter.request;

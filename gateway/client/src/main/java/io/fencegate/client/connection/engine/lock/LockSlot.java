@@ -7,6 +7,7 @@ import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.link.Server;
 import io.fencegate.client.session.WakeupScheduler;
+import io.fencegate.client.session.lease.SettledTokens;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,7 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     private final ClientLoop loop;
     private final String name;
     private final LockTable table;
+    private final SettledTokens.Check settledCheck;
     private Waiter first;
 
     /** The waiters after the first, or null if there never were any. */
@@ -67,6 +69,7 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         this.loop = loop;
         this.name = name;
         this.table = table;
+        settledCheck = table.settledTokens.newCheck();
     }
 
     public String name() {
@@ -226,6 +229,14 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
 
     BackgroundRelease backgroundRelease() {
         return table.backgroundRelease;
+    }
+
+    public SettledTokens settledTokens() {
+        return table.settledTokens;
+    }
+
+    public SettledTokens.Check settledCheck() {
+        return settledCheck;
     }
 
     public Tenure predecessor() {

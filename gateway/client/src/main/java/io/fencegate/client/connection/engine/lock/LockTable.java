@@ -12,6 +12,7 @@ import io.fencegate.client.connection.engine.loop.Task;
 import io.fencegate.client.connection.engine.loop.Timers;
 import io.fencegate.client.link.OutOfMemory;
 import io.fencegate.client.session.WakeupScheduler;
+import io.fencegate.client.session.lease.SettledTokens;
 import io.fencegate.core.grant.Grant;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -50,6 +51,7 @@ public final class LockTable implements Task, LoopLocks {
     private static final BiConsumer<AcquireFuture<?>, Error> FAIL = AcquireFuture::completeExceptionally;
 
     final BackgroundRelease backgroundRelease;
+    final SettledTokens settledTokens = new SettledTokens();
 
     private final Map<String, LockSlot> slots = new HashMap<>();
     private final WakeupScheduler<LockSlot> scheduler = new WakeupScheduler<>();
