@@ -193,7 +193,7 @@ final class TimelineBuilder implements RecordHandler {
         return name.isEmpty() ? "(unknown holder)" : name;
     }
 
-    /** The principals behind one proxy share its label. The principal comes first, because no client can choose it. */
+    /** The principal comes first, because no client can choose it. */
     private static String nameOf(final Identity identity) {
         final boolean hasBoth =
                 !identity.principal().isEmpty() && !identity.label().isEmpty();

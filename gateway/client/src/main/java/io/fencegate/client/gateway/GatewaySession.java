@@ -13,6 +13,7 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.transport.wakeup.DriverAccess;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -68,6 +69,9 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private boolean mayDelayWrites;
     private boolean isCollecting;
     private boolean hasStartedLogin;
+
+    /** Null while the gateway has the client's own label. */
+    private String writerLabel;
 
     /** Null until the first read. */
     private ReadPipeline reads;
@@ -205,6 +209,19 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         isIdentifyDue = isIdentifyDue && !onOffered(publisher.identify(clientId, label));
         isUseOffsetsDue = isIdentifyDue || !onOffered(publisher.useOffsets());
         return isUseOffsetsDue ? 0 : 1;
+    }
+
+    @Override
+    public boolean tryUseLabel(final String wanted) {
+        if (Objects.equals(wanted, writerLabel)) {
+            return true;
+        }
+        connection.allowDelay(mayDelay());
+        if (!hasCapacity() || !onOffered(publisher.identify(clientId, Objects.requireNonNullElse(wanted, label)))) {
+            return false;
+        }
+        writerLabel = wanted;
+        return true;
     }
 
     @Override

@@ -120,7 +120,7 @@ public interface Caller {
     /** Finds the numbers of permits that a semaphore's holders have claimed. */
     void claims(String name, Result<List<Integer>> result);
 
-    /** Sets a valid label for the later acquires that have a request ID, or null for the proxy's own. */
+    /** Sets a valid label for the later writes, and acquires with a request ID, or null for the proxy's own. */
     void label(String label);
 
     /** Returns the servers for a relay. They outlive the caller, and have its login, but never the proxy's own. */

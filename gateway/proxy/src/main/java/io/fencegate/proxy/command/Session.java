@@ -58,7 +58,7 @@ public final class Session {
         return clientName;
     }
 
-    /** Sets the connection's name, or null, from which its acquires get their label. */
+    /** Sets the connection's name, or null, from which its acquires and writes get their label. */
     void clientName(final byte[] name) {
         clientName = name;
         caller.label(name == null ? null : labelOf(new String(name, StandardCharsets.UTF_8)));

@@ -39,7 +39,7 @@ public final class RecordValues {
     /** Describes a refusal. */
     public Refusal of(final RefusedRequest refused) {
         refusal.request(refused.verdict().code(), refused.token(), refused.sequence(), refused.clientId())
-                .identity(refused.identity().label(), refused.identity().principal());
+                .identity(refused.label(), refused.principal());
         if (refused.handle() == FenceTable.NO_HANDLE) {
             final DirectBuffer name = refused.name();
             refusal.name(name, 0, name.capacity());

@@ -48,7 +48,7 @@ final class RefusalLog {
         nameLength = refusal.handle() == FenceTable.NO_HANDLE
                 ? copy(refusal.name(), name)
                 : fences.copyName(refusal.handle(), name, 0);
-        labelLength = copy(refusal.identity().label(), label);
+        labelLength = copy(refusal.label(), label);
         token = refusal.token();
         fenceToken = refusal.fenceToken();
         verdict = refusal.verdict();

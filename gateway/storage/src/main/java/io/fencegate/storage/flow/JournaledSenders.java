@@ -1,9 +1,11 @@
 package io.fencegate.storage.flow;
 
 import io.fencegate.storage.session.SessionIdentity;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Tracks whom the journal names as the sender of each resource's writes, so that a session that opens again adds a
@@ -19,7 +21,7 @@ final class JournaledSenders {
     private static final int IDENTITIES_MAX = 4096;
 
     private final Int2ObjectHashMap<long[]> pages = new Int2ObjectHashMap<>();
-    private final Map<String, Long> numbers = new HashMap<>();
+    private final Map<DirectBuffer, Long> numbers = new TreeMap<>();
     private long numberLast;
 
     /** Returns whether the resource's last fence or reopen has this identity. */
@@ -40,7 +42,9 @@ final class JournaledSenders {
                 numbers.clear();
             }
             number = ++numberLast;
-            numbers.put(identity.key(), number);
+            final byte[] key = new byte[identity.key().capacity()];
+            identity.key().getBytes(0, key);
+            numbers.put(new UnsafeBuffer(key), number);
         }
         return number;
     }

@@ -127,6 +127,7 @@ final class OpenFlow {
         fences.suspend(handle, session.number());
         final long awaited = recorder.offsetToAwait(open.token(), fenceOffset);
         response.open(correlationId, handle, open.token(), open.clientId(), awaited);
+        response.identityVersion(session.identity().version());
         response.bind(fences);
         return isHigher;
     }

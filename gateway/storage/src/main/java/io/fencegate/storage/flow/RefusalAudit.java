@@ -60,6 +60,9 @@ final class RefusalAudit {
     /** Journals an open that was overtaken by another while its fence was being synced. */
     void onOvertakenOpen(final Session session, final PendingResponse response, final int handle) {
         refusal.request(response.verdict(), response.token(), 0, session.clientId());
+        if (response.identityVersion() != session.identity().version()) {
+            refusal.dropLabel();
+        }
         appendIfAllowed(session, handle);
     }
 

@@ -13,9 +13,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Mutable and reused; event loop only.
  */
 public final class RefusedRequest {
+    private static final DirectBuffer NO_LABEL = new UnsafeBuffer(0, 0);
+
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
     private Verdict verdict;
     private SessionIdentity identity;
+    private boolean isLabelKnown;
     private int handle;
     private long token;
     private long sequence;
@@ -27,6 +30,7 @@ public final class RefusedRequest {
 
     RefusedRequest request(final Verdict verdict, final long token, final long sequence, final long clientId) {
         this.verdict = verdict;
+        isLabelKnown = true;
         this.token = token;
         this.sequence = sequence;
         this.clientId = clientId;
@@ -53,6 +57,11 @@ public final class RefusedRequest {
     RefusedRequest identity(final SessionIdentity identity) {
         this.identity = identity;
         return this;
+    }
+
+    /** Call it after {@link #request} if the session has changed its label since it sent the request. */
+    void dropLabel() {
+        isLabelKnown = false;
     }
 
     RefusedRequest omitted(final int omitted) {
@@ -83,9 +92,13 @@ public final class RefusedRequest {
         return clientId;
     }
 
-    /** Returns the label and principal of the session that sent the request. */
-    public SessionIdentity identity() {
-        return identity;
+    /** Returns the label under which the request was sent, or an empty buffer. */
+    public DirectBuffer label() {
+        return isLabelKnown ? identity.label() : NO_LABEL;
+    }
+
+    public DirectBuffer principal() {
+        return identity.principal();
     }
 
     /** Returns the resource's current fence, or 0 if it has no handle. */

@@ -23,6 +23,7 @@ public final class PendingResponse {
     private long clientId;
     private int handle;
     private int templateId;
+    private int identityVersion;
     private int incarnation;
     private long sequenceLast;
     private long lastToken;
@@ -51,6 +52,15 @@ public final class PendingResponse {
         this.token = token;
         this.clientId = clientId;
         fenceOffsetNeeded = fenceOffset;
+    }
+
+    /** Notes the session's {@link SessionIdentity#version()} at an open. */
+    public void identityVersion(final int version) {
+        identityVersion = version;
+    }
+
+    public int identityVersion() {
+        return identityVersion;
     }
 
     /** Returns whether this response waits for no later offset of the fence log than the given one. */

@@ -9,17 +9,25 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * A session's label and login principal, as the bytes that the journal stores. Neither affects a verdict.
  *
- * <p>The session's thread. Allocates only when it is created, and for the first {@link #key()} of a label.
+ * <p>The session's thread. Allocates only when it is created.
  */
 public final class SessionIdentity {
-    private final byte[] labelBytes = new byte[HolderIdentity.LABEL_LENGTH_MAX];
-    private final UnsafeBuffer label = new UnsafeBuffer(labelBytes, 0, 0);
-    private final UnsafeBuffer principal;
-    private String key;
+    /** The principal, a line feed and the label. */
+    private final byte[] bytes;
 
-    SessionIdentity(final Principal principal) {
-        this.principal = new UnsafeBuffer(new byte[principal.name().length()]);
-        this.principal.putStringWithoutLengthAscii(0, principal.name());
+    private final UnsafeBuffer principal;
+    private final UnsafeBuffer label;
+    private final UnsafeBuffer key;
+    private int version;
+
+    SessionIdentity(final Principal login) {
+        final int length = login.name().length();
+        bytes = new byte[length + 1 + HolderIdentity.LABEL_LENGTH_MAX];
+        principal = new UnsafeBuffer(bytes, 0, length);
+        principal.putStringWithoutLengthAscii(0, login.name());
+        bytes[length] = '\n';
+        label = new UnsafeBuffer(bytes, length + 1, 0);
+        key = new UnsafeBuffer(bytes, 0, length + 1);
     }
 
     /**
@@ -34,19 +42,21 @@ public final class SessionIdentity {
         if (length != 0 && !ResourceName.isValid(buffer, offset, length)) {
             return false;
         }
-        buffer.getBytes(offset, labelBytes, 0, length);
-        label.wrap(labelBytes, 0, length);
-        key = null;
+        final int start = principal.capacity() + 1;
+        buffer.getBytes(offset, bytes, start, length);
+        label.wrap(bytes, start, length);
+        key.wrap(bytes, 0, start + length);
+        version++;
         return true;
     }
 
-    /** Returns a text that is equal for two sessions only if their labels and their principals are. */
-    public String key() {
-        if (key == null) {
-            key = principal.getStringWithoutLengthAscii(0, principal.capacity())
-                    + '\n'
-                    + label.getStringWithoutLengthUtf8(0, label.capacity());
-        }
+    /** Returns a number that changes whenever the label is set. */
+    public int version() {
+        return version;
+    }
+
+    /** Returns a view that is equal for two sessions only if their labels and their principals are. */
+    public DirectBuffer key() {
         return key;
     }
 

@@ -159,6 +159,25 @@ class DutyCycleTest {
     }
 
     @Test
+    void anOvertakenOpenIsNotJournaledUnderALaterLabelOfItsSession() {
+        serve(false);
+        hello(alice, ALICE);
+        hello(bob, BOB);
+        alice.session().identity().tryLabel(new UnsafeBuffer("east".getBytes(StandardCharsets.UTF_8)), 0, 4);
+        open(alice, ALICE, T1);
+        turn();
+        alice.session().identity().tryLabel(new UnsafeBuffer("west".getBytes(StandardCharsets.UTF_8)), 0, 4);
+        open(bob, BOB, T2);
+        turn();
+        recorder.syncFences();
+        turn();
+        open(alice, ALICE, T1);
+        turn();
+
+        assertEquals(List.of("", "west"), recorder.refusedLabels);
+    }
+
+    @Test
     void refusalsBeyondTheLimitOfTheSecondAreCountedInTheNextOne() {
         serve(false);
         opened(alice, ALICE, T2);

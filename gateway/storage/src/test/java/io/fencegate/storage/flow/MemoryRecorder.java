@@ -12,6 +12,8 @@ import java.util.List;
 final class MemoryRecorder implements Recorder, SyncProgress {
     private static final int ENTRY_LENGTH = 10;
 
+    final List<String> refusedLabels = new ArrayList<>();
+
     private final List<String> effects;
     boolean hasRoom = true;
     Room roomForBatch = Room.AVAILABLE;
@@ -138,6 +140,8 @@ final class MemoryRecorder implements Recorder, SyncProgress {
 
     @Override
     public void appendRefused(final RefusedRequest refused) {
+        refusedLabels.add(
+                refused.label().getStringWithoutLengthUtf8(0, refused.label().capacity()));
         effects.add("journal refusal " + refused.verdict() + " " + refused.token() + " of " + refused.clientId()
                 + " fence " + refused.fenceToken() + " omitted " + refused.omitted() + " name "
                 + refused.name().getStringWithoutLengthUtf8(0, refused.name().capacity()));

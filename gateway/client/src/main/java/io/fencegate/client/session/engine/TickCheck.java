@@ -48,6 +48,11 @@ public final class TickCheck {
         this.result = minimumNs == 0 || delayNs <= minimumNs / UNCHECKED_DIVISOR ? Result.RUN : Result.PENDING;
     }
 
+    /** Returns whether the grant is so late that the result depends on the previous lease's end. */
+    public boolean isPending() {
+        return result == Result.PENDING;
+    }
+
     /** Starts the query or applies its response. {@code owner} is woken when the query is done, and may be null. */
     public Result poll(final LeaseEngine engine, final LeaseCommand.Owner owner, final long realNs) {
         if (result != Result.PENDING) {

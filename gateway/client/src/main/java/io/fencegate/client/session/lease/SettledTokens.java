@@ -36,7 +36,7 @@ public final class SettledTokens {
 
         /**
          * Returns whether a grant may be used. If not, the caller releases it and acquires again. Any higher token is
-         * then new, so a rebuilt sequencer's low tokens cost only one more acquire.
+         * then new, so a rebuilt sequencer's low tokens cost only one more acquire for each lock.
          */
         public boolean accepts(final long token) {
             hasRefused = token <= floor;

@@ -23,6 +23,11 @@ public interface SessionPort {
     /** Returns the gateway's payload limit in bytes, as of the last session. */
     int payloadLengthMax();
 
+    /** Gives the next requests another label than the client's, unless it is null. Returns false if there is no room. */
+    default boolean tryUseLabel(final String label) {
+        return true;
+    }
+
     /**
      * Sends an open with the grant of the writer, which receives the response.
      *

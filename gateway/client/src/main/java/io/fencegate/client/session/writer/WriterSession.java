@@ -44,6 +44,9 @@ public final class WriterSession {
     private WriteWindow window;
     private Runnable observer;
 
+    /** Null for the client's label. */
+    private String label;
+
     /** Null until the first transient refusal. */
     private Backoff backoff;
 
@@ -118,6 +121,15 @@ public final class WriterSession {
         this.pool = pool;
         this.times = times;
         this.jitter = jitter;
+    }
+
+    /** Sets a valid label under which the journal records this writer, before it opens. Null means the client's. */
+    public void label(final String value) {
+        label = value;
+    }
+
+    public String label() {
+        return label;
     }
 
     /** Sets a callback for when the writer has opened, has stopped or has an outcome. It must not call the writer. */
@@ -313,7 +325,7 @@ public final class WriterSession {
             stop(StopReason.GATEWAY_WENT_BACK, null, 0, 0);
             return 1;
         }
-        final long correlationId = isBackingOff() ? 0 : offerOpen(port);
+        final long correlationId = isBackingOff() || !port.tryUseLabel(label) ? 0 : offerOpen(port);
         if (correlationId <= 0) {
             return 0;
         }
@@ -329,7 +341,7 @@ public final class WriterSession {
 
     private int send(final SessionPort port) {
         if (isTrimRepeatDue()) {
-            return maySend(port) && sendTrim(port, trims.dueRepeat()) ? 1 : 0;
+            return maySend(port) && port.tryUseLabel(label) && sendTrim(port, trims.dueRepeat()) ? 1 : 0;
         }
         int count = 0;
         while (window.unsent() > 0 && count < SEND_LIMIT && maySend(port) && sendOne(port)) {
@@ -348,7 +360,7 @@ public final class WriterSession {
 
     private boolean sendOne(final SessionPort port) {
         final Request request = window.unsentRequest();
-        return request == null ? onOffered(sendWrite(port)) : sendRequest(port, request);
+        return port.tryUseLabel(label) && (request == null ? onOffered(sendWrite(port)) : sendRequest(port, request));
     }
 
     private boolean sendRequest(final SessionPort port, final Request request) {

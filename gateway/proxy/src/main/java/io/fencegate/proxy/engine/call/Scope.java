@@ -11,7 +11,7 @@ public class Scope {
     /** The token of the lease that it has released last, or 0. */
     public long tokenReleased;
 
-    /** The label of its acquires that have a request ID, or null for the proxy's own. */
+    /** The label of its writes, and of its acquires that have a request ID, or null for the proxy's own. */
     public String label;
 
     private final Set<Task> wokenOnClose = new HashSet<>();

@@ -201,7 +201,7 @@ public final class AcquireCall extends Call<Acquired> {
         }
         step = Step.OPENING;
         context.scheduler.cancelTimer(this);
-        open = new FirstOpen(leases, lease, this::onOpened, this::onOpenFailed);
+        open = new FirstOpen(leases, lease, scope.label, this::onOpened, this::onOpenFailed);
         open.start();
     }
 

@@ -23,6 +23,7 @@ final class FirstOpen extends Task {
     private static final int READ_TIMEOUT_DIVISOR = 10;
 
     private final Leases leases;
+    private final String label;
     private final SealRetry retry;
     private final Consumer<Long> success;
     private final Consumer<FencegateException> failure;
@@ -39,10 +40,12 @@ final class FirstOpen extends Task {
     FirstOpen(
             final Leases leases,
             final LeaseMachine lease,
+            final String label,
             final Consumer<Long> success,
             final Consumer<FencegateException> failure) {
         super(leases.session.context);
         this.leases = leases;
+        this.label = label;
         this.success = success;
         this.failure = failure;
         retry = new SealRetry(context.callTimeoutNs);
@@ -77,7 +80,7 @@ final class FirstOpen extends Task {
     }
 
     private void open() {
-        final OpenCall open = new OpenCall(leases.session, grant, success, this::onRefused);
+        final OpenCall open = new OpenCall(leases.session, grant, label, success, this::onRefused);
         call = open;
         leases.writers.submitFirst(open, hasMarks);
     }

@@ -122,7 +122,7 @@ public final class RepeatableAcquireCall extends Call<AcquireStatus> {
             return;
         }
         step = Step.OPENING;
-        open = new FirstOpen(leases, lease, this::onOpened, this::onOpenFailed);
+        open = new FirstOpen(leases, lease, scope.label, this::onOpened, this::onOpenFailed);
         open.start();
     }
 

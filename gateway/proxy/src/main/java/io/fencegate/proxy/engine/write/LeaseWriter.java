@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Runs all of a principal's writes under one token, on a {@link WriterSession} that it replaces as needed: after
- * another process has used the ticket, after a timeout, and for a ticket with another seal, which only the gateway can
- * verify.
+ * another process has used the ticket, after a timeout, for a ticket with another seal, which only the gateway can
+ * verify, and for another label, because the journal attributes a write to the last open.
  *
  * <p>An idle session is closed after a while. If the resource has no record, it stays open for as long as the lease may
  * live, because the gateway could otherwise reclaim the fence.
@@ -55,6 +55,9 @@ public final class LeaseWriter extends Task {
 
     private Grant confirmed;
     private String ticket;
+
+    /** That of the call whose turn it is or last was. */
+    private String label;
 
     /** Names the gateway's run in which the earlier holders are known to be fenced, or is {@link Marks#NONE}. */
     private long mark;
@@ -248,8 +251,9 @@ public final class LeaseWriter extends Task {
         }
         final WriterCall<?> next = queue.next();
         final Grant wanted = next != null ? next.grant : keepsFence(nowNs) ? confirmed : null;
+        label = next != null ? next.label : label;
         if (writer != null && !queue.hasOffered()) {
-            if (wanted != null && !WriteQueue.isEquivalent(wanted, writer.grant())) {
+            if (wanted != null && !isWriterFor(wanted)) {
                 closeWriter(keepsFence(nowNs));
             } else if (wanted == null && nowNs >= closeNs()) {
                 closeWriter(false);
@@ -257,6 +261,7 @@ public final class LeaseWriter extends Task {
         }
         if (writer == null && wanted != null && nowNs >= reopenNs) {
             writer = gateway.open(wanted, writers.windows, NO_TIMEOUT_NS);
+            writer.label(label);
             writer.observe(this::wake);
             if (mark != Marks.NONE && !hasHadWriter) {
                 writer.allowWriteWithOpen(mark);
@@ -264,6 +269,10 @@ public final class LeaseWriter extends Task {
             }
             hasHadWriter = true;
         }
+    }
+
+    private boolean isWriterFor(final Grant grant) {
+        return WriteQueue.isEquivalent(grant, writer.grant()) && Objects.equals(label, writer.label());
     }
 
     private boolean keepsFence(final long nowNs) {

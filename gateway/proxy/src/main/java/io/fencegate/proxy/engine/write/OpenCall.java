@@ -17,9 +17,10 @@ public final class OpenCall extends WriterCall<Long> {
     public OpenCall(
             final Session session,
             final Grant grant,
+            final String label,
             final Consumer<Long> success,
             final Consumer<FencegateException> failure) {
-        super(session.background, grant, new Callbacks<>(success, unused -> {}));
+        super(session.background, grant, label, new Callbacks<>(success, unused -> {}));
         this.failure = failure;
     }
 

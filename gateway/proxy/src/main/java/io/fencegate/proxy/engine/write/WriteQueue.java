@@ -12,6 +12,7 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -58,7 +59,7 @@ final class WriteQueue {
         return one.seal() == other.seal() && one.clientId() == other.clientId();
     }
 
-    /** Offers the waiting calls while there is room, up to the first that has another grant than the writer. */
+    /** Offers the waiting calls while there is room, up to the first that has another grant or label than the writer. */
     void fillWindow(final WriterSession writer, final GatewayLink gateway, final UnsafeBuffer view) {
         // An offer after an unseen refusal would overtake the calls that have to wait again.
         while (offered.size() < offeredMax
@@ -66,7 +67,9 @@ final class WriteQueue {
                 && !writer.window().hasAnswer()
                 && (writer.life().state() == WriterState.OPEN || goesWithOpen(writer))) {
             final WriterCall<?> call = next();
-            if (call == null || !isEquivalent(call.grant, writer.grant())) {
+            if (call == null
+                    || !isEquivalent(call.grant, writer.grant())
+                    || !Objects.equals(call.label, writer.label())) {
                 return;
             }
             try {

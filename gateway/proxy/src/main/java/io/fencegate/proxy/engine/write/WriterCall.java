@@ -18,11 +18,19 @@ import org.agrona.concurrent.UnsafeBuffer;
 abstract class WriterCall<T> extends Call<T> {
     final Grant grant;
 
+    /** Null for the proxy's own. */
+    final String label;
+
     /** Set when the call is submitted. */
     LeaseWriter owner;
 
     WriterCall(final Scope scope, final Grant grant, final Result<T> result) {
+        this(scope, grant, scope.label, result);
+    }
+
+    WriterCall(final Scope scope, final Grant grant, final String label, final Result<T> result) {
         super(scope, result);
+        this.label = label;
         this.grant = grant;
     }
 

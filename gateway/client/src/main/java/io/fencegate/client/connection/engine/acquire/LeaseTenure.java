@@ -62,7 +62,7 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
 
     private State onGranted(final long nowNs) {
         granted = lease.grant();
-        if (waiter.isDone() || !slot.settledCheck().accepts(granted.token())) {
+        if (waiter.isDone()) {
             return State.RELEASING;
         }
         final LockRequest request = waiter.request;
@@ -76,6 +76,13 @@ sealed class LeaseTenure extends Tenure implements LeaseMachine.Listener permits
         release.setMinimumEnd(nowNs + request.minimumHoldNs());
         final boolean isTick = waiter.isTry && request.minimumHoldNs() > 0;
         tick = isTick ? new TickCheck(granted, request.minimumHoldNs(), waiter.createdNs, nowNs) : null;
+        if (!slot.settledCheck().accepts(granted.token())) {
+            // This release would hide the previous lease's end from the next check.
+            if (tick != null && tick.isPending()) {
+                waiter.completeExceptionally(new NotReachableException(tick.unknownMessage(), null));
+            }
+            return State.RELEASING;
+        }
         lease.keep(ttlMs, nowNs);
         open(granted, isSealShared() ? Marks.NONE : lease.markOf(granted), nowNs);
         return State.OPENING;
