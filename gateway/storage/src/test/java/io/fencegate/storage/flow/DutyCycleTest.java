@@ -171,6 +171,7 @@ class DutyCycleTest {
         turn();
         recorder.syncFences();
         turn();
+        nowNs += 1_000_000_000L;
         open(alice, ALICE, T1);
         turn();
 
