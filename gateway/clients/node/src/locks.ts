@@ -3,7 +3,7 @@ import { setTimeout } from "node:timers";
 import { Acquire, type Grant, type RequestId, type Terms } from "./acquire.js";
 import { checkRange, checkType } from "./arguments.js";
 import type { Cancellation } from "./cancellation.js";
-import { hasVerdict, UnreachableError } from "./errors.js";
+import { hasVerdict, LockLostError, UnreachableError } from "./errors.js";
 import { Exchange } from "./exchange.js";
 import { HeldLock } from "./held.js";
 import { enclosingLocks } from "./nesting.js";
@@ -197,7 +197,7 @@ export class Locks {
           // The sequencer may have lost its settled release, and a successor may rely on that.
           tokenFloor = grant.token;
           await exchange.send(["FG.RELEASE", grant.lease.ticket]);
-          continue;
+          throw new LockLostError("LEASE_LOST", `The sequencer has repeated an old token: resource=${name}`);
         }
         if (grant) {
           return this.#keep(grant, { isRenewed: acquire.terms.renew, isForJob }, giveBack);

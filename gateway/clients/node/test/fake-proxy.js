@@ -3,9 +3,17 @@ import { createServer } from "node:net";
 import { createServer as createTlsServer } from "node:tls";
 import { ReplyParser } from "../dist/resp.js";
 
-const GRANT = "*3\r\n$6\r\nticket\r\n$1\r\n7\r\n:0\r\n";
+const tokens = new Set();
 
-export const grantAll = (command) => (command === "FG.ACQUIRE" ? GRANT : "+OK\r\n");
+function grant() {
+  const token = BigInt(tokens.size + 1);
+  tokens.add(token);
+  return `*3\r\n$6\r\nticket\r\n+${token}\r\n:0\r\n`;
+}
+
+export const wasGranted = (token) => tokens.has(token);
+
+export const grantAll = (command) => (command === "FG.ACQUIRE" ? grant() : "+OK\r\n");
 
 /**
  * Starts a proxy for one test. `replyTo` returns the reply to a command, or nothing for silence, and `deliver` writes

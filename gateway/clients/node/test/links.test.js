@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { describe, test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 import { Gate, LoginRefusedError } from "../dist/index.js";
-import { grantAll, startProxy } from "./fake-proxy.js";
+import { grantAll, startProxy, wasGranted } from "./fake-proxy.js";
 
 function gateOf(context, proxies, timeout = "10s") {
   const hosts = proxies.map(({ host }) => host).join();
@@ -31,7 +31,7 @@ describe("a gate", { concurrency: true, timeout: 60_000 }, () => {
     for (const timeoutMs of [0, 2000]) {
       test(`passes a proxy that is ${state}, with timeoutMs ${timeoutMs}`, async (context) => {
         const proxies = [await startProxy(context, { replyTo }), await startProxy(context)];
-        assert.equal(await tokenOf(gateOf(context, proxies, timeoutMs ? "10s" : "3s"), { timeoutMs }), 7n);
+        assert.ok(wasGranted(await tokenOf(gateOf(context, proxies, timeoutMs ? "10s" : "3s"), { timeoutMs })));
       });
     }
   }
@@ -49,14 +49,14 @@ describe("a gate", { concurrency: true, timeout: 60_000 }, () => {
     while (!token && !context.signal.aborted) {
       token = await tokenOf(gate, { signal: AbortSignal.timeout(300) }).catch(() => undefined);
     }
-    assert.equal(token, 7n);
+    assert.ok(wasGranted(token));
   });
 
   for (const timeoutMs of [0, 500]) {
     test(`gets a free lock at a round trip of 800 ms, with timeoutMs ${timeoutMs}`, async (context) => {
       const deliver = (socket, text) => delay(800).then(() => socket.write(text));
       const proxy = await startProxy(context, { deliver });
-      assert.equal(await tokenOf(gateOf(context, [proxy]), { timeoutMs }), 7n);
+      assert.ok(wasGranted(await tokenOf(gateOf(context, [proxy]), { timeoutMs })));
       assert.deepEqual(proxy.commands, ["AUTH", "CLIENT", "FG.MULTIPLEX", "FG.HOSTS", "FG.ACQUIRE", "FG.RELEASE"]);
     });
   }
@@ -118,7 +118,7 @@ describe("a gate that gets its cluster's hosts", { concurrency: true, timeout: 6
     a.stop();
     await report(gate, b, "c1", 2, [c]);
     b.stop();
-    assert.equal(await tokenOf(gate), 7n);
+    assert.ok(wasGranted(await tokenOf(gate)));
     assert.ok(c.commands.includes("FG.ACQUIRE"));
   });
 
@@ -130,7 +130,7 @@ describe("a gate that gets its cluster's hosts", { concurrency: true, timeout: 6
     await report(gate, a, "c2", 6, [other]);
     await report(gate, a, "c1", 6, [other, { host: "no host" }]);
     a.stop();
-    assert.equal(await tokenOf(gate), 7n);
+    assert.ok(wasGranted(await tokenOf(gate)));
     assert.deepEqual(other.commands, []);
   });
 
@@ -140,7 +140,7 @@ describe("a gate that gets its cluster's hosts", { concurrency: true, timeout: 6
     await report(gate, balancer, "c1", 0, [hidden]);
     while (hidden.commands.length < 2) {
       balancer.sockets.forEach((socket) => socket.destroy());
-      assert.equal(await tokenOf(gate), 7n);
+      assert.ok(wasGranted(await tokenOf(gate)));
       await delay(100);
     }
     assert.deepEqual(new Set(hidden.commands), new Set(["FG.MULTIPLEX"]));
@@ -165,6 +165,13 @@ test("a name whose lookup hangs keeps no gate from the next proxy", async (conte
 });
 
 // Its load would disturb the timing of the tests above.
+test("an acquire gives up on a server that repeats a settled token", async (context) => {
+  const replyTo = (command) => (command === "FG.ACQUIRE" ? "*3\r\n+ticket\r\n+7\r\n:0\r\n" : "+OK\r\n");
+  const gate = gateOf(context, [await startProxy(context, { replyTo })]);
+  assert.equal(await tokenOf(gate), 7n);
+  await assert.rejects(tokenOf(gate), { verdict: "LEASE_LOST" });
+});
+
 test("many waiters block for longer, and move from a silent proxy together", async (context) => {
   const blocks = [];
   const replyTo = (command, _, words) => {

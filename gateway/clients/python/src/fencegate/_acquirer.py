@@ -9,7 +9,7 @@ from contextlib import suppress
 from functools import partial
 from time import monotonic
 
-from ._errors import FencegateError, LockTaken, Unreachable
+from ._errors import FencegateError, LockLost, LockTaken, Unreachable
 from ._exchange import POLL_MS, Exchange
 from ._lease import Lease
 from ._native import Job, log
@@ -130,7 +130,7 @@ class Acquirer:
                         # The sequencer may have lost its settled release, and a successor may rely on that.
                         token_floor = lease.token
                         yield from exchange.send("FG.RELEASE", lease.ticket)
-                        continue
+                        raise LockLost("LEASE_LOST", f"The sequencer has repeated an old token: resource={lease.name}")
                 except FencegateError as error:
                     if error.verdict == "GRANTS_WITHHELD" and wait == TIME_MAX:
                         continue

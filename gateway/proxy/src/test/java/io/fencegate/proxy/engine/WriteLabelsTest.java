@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fencegate.journal.AcceptedWrites;
 import io.fencegate.journal.JournalReader;
+import io.fencegate.journal.Replay;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.testkit.EmbeddedFencegate;
 import java.util.ArrayList;
@@ -63,16 +64,9 @@ class WriteLabelsTest {
 
         servers.stopGateway();
         final List<String> labels = new ArrayList<>();
-        try (JournalReader reader = JournalReader.open(servers.journalDirectory())) {
-            while (!reader.isDone()) {
-                reader.poll(
-                        record -> {
-                            if (record.kind() == RecordView.Kind.REQUEST_REFUSED) {
-                                labels.add(record.label());
-                            }
-                        },
-                        100);
-            }
+        final Replay refusals = Replay.of(servers.journalDirectory()).kinds(RecordView.Kind.REQUEST_REFUSED);
+        try (JournalReader reader = refusals.open()) {
+            reader.poll(record -> labels.add(record.label()), Integer.MAX_VALUE);
         }
         assertEquals(List.of("east"), labels);
     }
