@@ -89,7 +89,7 @@ public final class ClientErrors {
             case HISTORY_CHANGED ->
                 "the journal has lost records that were passed, was restored or split, or is another deployment's;"
                         + " discard what was built from the feed and its --bookmark-file, and start again";
-            case NOT_ALLOWED -> "this principal may not read every name with the prefix; pass a longer --prefix";
+            case NOT_ALLOWED -> "this principal has no right to read every name with the prefix, or has lost it";
             case UNSUPPORTED -> "the gateway's release has no feeds; finish its upgrade";
             default -> null;
         };

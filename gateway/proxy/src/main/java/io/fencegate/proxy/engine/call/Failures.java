@@ -67,7 +67,7 @@ public final class Failures {
             case LeaseRefusedException refused
             when refused.verdict() == LeaseVerdict.NOT_ALLOWED ->
                 "Permission denied: " + cause.details()
-                        + ". Check the principal's rights on the name; FG.HOLDER needs"
+                        + ". Check the principal's rights on the name: a lock needs acquire, and FG.HOLDER needs"
                         + " watch. Only the principal that acquired a lease can renew or release it.";
             case FencegateException _
             when verdict.equals(LeaseVerdict.REQUEST_MISMATCH.name()) ->

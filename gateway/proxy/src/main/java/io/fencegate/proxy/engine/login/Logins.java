@@ -146,7 +146,7 @@ public final class Logins implements AutoCloseable {
         try {
             login = Login.of(principal, secret);
         } catch (final IllegalArgumentException invalid) {
-            result.onFailure(wrongCredentials());
+            result.onFailure(InvalidLogins.refuse());
             return null;
         }
         if (accounts.size() - sessionCount() >= PENDING_MAX) {
