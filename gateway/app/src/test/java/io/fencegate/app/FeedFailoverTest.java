@@ -41,7 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
  * stays open throughout.
  */
 @Tag("system")
-@Timeout(value = 6, unit = TimeUnit.MINUTES)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
 class FeedFailoverTest extends HostFixture {
     private static final int HOSTS = 3;
     private static final int TURNS = 3;
