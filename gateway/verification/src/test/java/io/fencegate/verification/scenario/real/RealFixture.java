@@ -269,11 +269,13 @@ final class RealFixture implements Fixture {
     }
 
     private FencegateClient connect(final long clientId, final String endpoints, final Duration patience) {
+        // After an open has timed out, the library takes NOT_OWNER for that open's effect, and opens again.
+        final Duration attempt = scenario.hasAction(Action.Kind.GETS_TICKET) ? patience.dividedBy(2) : ATTEMPT;
         return FencegateClient.connect(ClientConfig.of(shared.aeronDirectoryName())
                 .withClientId(clientId)
                 .withSequencer(endpoints)
                 .withGateway(channels.channel())
-                .withTimeouts(patience.toNanos(), ATTEMPT.toNanos(), PATIENT.toNanos()));
+                .withTimeouts(patience.toNanos(), attempt.toNanos(), PATIENT.toNanos()));
     }
 
     private Call renamed(final Call call) {
