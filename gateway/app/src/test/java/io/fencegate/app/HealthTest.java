@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Health checks, alert rules and logs, with servers in processes of their own. */
 @Tag("system")
-@Timeout(600)
+@Timeout(240)
 class HealthTest {
     private static final Path ROOT = Path.of(System.getProperty("root.directory"));
     private static final Path RULES = ROOT.resolve("docs/alerts/fencegate.rules.yml");
