@@ -1,8 +1,10 @@
 package io.fencegate.app;
 
 import io.fencegate.app.lifecycle.ProcessHalt;
+import io.fencegate.app.output.ClientMessages;
 import io.fencegate.app.output.ColorChoice;
 import io.fencegate.app.output.Terminal;
+import io.fencegate.client.link.ClientLogger;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -36,7 +38,9 @@ public final class Fencegate extends RootCommand {
     public static void main(final String[] args) {
         new Preloader().start();
         ProcessHalt.haltOnUncaughtException();
-        System.exit(run(Terminal.ofProcess(), args));
+        final Terminal terminal = Terminal.ofProcess();
+        ClientLogger.redirect(new ClientMessages(terminal.err()));
+        System.exit(run(terminal, args));
     }
 
     /** Runs one command and returns its exit code. */

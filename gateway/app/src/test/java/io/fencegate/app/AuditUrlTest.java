@@ -69,6 +69,19 @@ class AuditUrlTest {
     }
 
     @Test
+    void itReportsAnOutageAsAPlainNotice() throws Exception {
+        final Spawned up = up("");
+        write("a", "one\n");
+        try (Spawned follower = Spawned.start(directory, "audit", "--payloads", "--follow", "--url", url())) {
+            assertNotNull(follower.line(), follower.err());
+            up.close();
+
+            follower.awaitErr("econnecting");
+            assertTrue(follower.err().lines().allMatch(line -> line.startsWith("fencegate: ")), follower.err());
+        }
+    }
+
+    @Test
     void itFailsOnceRetentionHasOvertakenItsBookmark() throws Exception {
         final Spawned up = up(" --set journal.segment.length=1m");
         final String audit = "audit --payloads --url " + url();

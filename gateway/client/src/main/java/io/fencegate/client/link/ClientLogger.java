@@ -19,6 +19,11 @@ public final class ClientLogger {
         }
     }
 
+    /** Replaces the JDK's logger, in a program that has a log of its own. */
+    public static void redirect(final System.Logger target) {
+        logger = target;
+    }
+
     /** Logs a warning without a failure. */
     public static void warn(final String message) {
         log(Level.WARNING, message, null);
