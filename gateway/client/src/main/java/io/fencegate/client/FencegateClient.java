@@ -479,6 +479,15 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     /**
+     * {@return whether the client is repeating a login that a server no longer accepts} Internal.
+     *
+     * @hidden
+     */
+    public boolean isLoginRefused() {
+        return config.login().secrets().isRefused();
+    }
+
+    /**
      * {@return why a client that uses proxies is connected to none, or null} Internal.
      *
      * @hidden

@@ -18,7 +18,6 @@ import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
-import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
@@ -31,7 +30,6 @@ import io.fencegate.core.grant.Issuer;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.TicketException;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.core.login.LoginRefusal;
 import io.fencegate.transport.link.Sealing;
 import java.nio.file.AccessMode;
 import java.nio.file.Path;
@@ -139,7 +137,11 @@ public abstract class ClientCommand extends PrintingCommand {
             Hosts.check(configuration);
             throw ClientErrors.of(unreachable, options.directory(terminal()));
         } catch (final FencegateException refused) {
-            explainRequiredSignature(refused);
+            if (refused instanceof RefusedException byGateway
+                    && byGateway.verdict() == Verdict.WRONG_CREDENTIALS
+                    && login().secrets().isGatewayUnsigned()) {
+                throw ClientErrors.ofUnsignedGateway(byGateway);
+            }
             throw hasExternalToken()
                     ? ClientErrors.ofExternal(refused, options.directory(terminal()))
                     : ClientErrors.of(refused, options.directory(terminal()));
@@ -299,23 +301,6 @@ public abstract class ClientCommand extends PrintingCommand {
     /** Returns whether this command writes with an external token, whose refusals need different advice. */
     protected boolean hasExternalToken() {
         return false;
-    }
-
-    /** A missing server signature is reported as wrong credentials, although they may be correct. */
-    private void explainRequiredSignature(final FencegateException failure) {
-        final boolean isLogin = failure instanceof LoginRefusedException refusedLogin
-                        && refusedLogin.refusal() == LoginRefusal.WRONG_CREDENTIALS
-                || failure instanceof RefusedException refused && refused.verdict() == Verdict.WRONG_CREDENTIALS;
-        if (isLogin
-                && login != null
-                && login.isServerSignatureRequired()
-                && options.proxies(configuration).isEmpty()) {
-            terminal()
-                    .printNotice(
-                            "check the login file first. If it is right, the server did not sign the login: it has no"
-                                    + " credentials file, or is an impostor. To accept that, add signature=optional to the URL,"
-                                    + " or set client.signature.required=false");
-        }
     }
 
     private String waitingFor() {

@@ -40,6 +40,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ClientErrors {
     private static final String VERIFY = "see fencegate audit --verify";
+    private static final String PASS_LOGIN = "pass --credentials, or add credentials=FILE to the URL";
+    private static final String CHECK_LOGIN =
+            "check that the login file, or the cluster's secret file, is the current one";
+    private static final String UNSIGNED = " did not sign the login, so it has no credentials file, or is an impostor;"
+            + " to accept that, add signature=optional to the URL, or set client.signature.required=false";
 
     private ClientErrors() {}
 
@@ -74,6 +79,9 @@ public final class ClientErrors {
 
     /** Like {@link #of}, for a feed, whose refusals are about the journal and not about one resource. */
     public static CommandException ofFeed(final FencegateException failure) {
+        if (failure instanceof NotReachableException && failure.getCause() instanceof LoginRefusedException refused) {
+            return loginRefused(refused);
+        }
         if (failure instanceof NotReachableException) {
             return new CommandException(
                     ExitCode.NOT_REACHABLE,
@@ -99,6 +107,14 @@ public final class ClientErrors {
                         ExitCode.REFUSED,
                         refused.verdict() + ": " + meaning + ": " + detailsOf(refused),
                         Json.object().put("verdict", refused.verdict().name()).put("prefix", refused.resource()));
+    }
+
+    /** Like {@link #of}, for a gateway that the client has refused. */
+    static CommandException ofUnsignedGateway(final RefusedException refused) {
+        return new CommandException(
+                ExitCode.REFUSED,
+                refused.verdict() + ": the gateway" + UNSIGNED + ": " + detailsOf(refused),
+                fieldsOf(refused));
     }
 
     /** Like {@link #of}, for the timeout of an atomic batch. */
@@ -300,8 +316,8 @@ public final class ClientErrors {
             case UNSUPPORTED ->
                 "the gateway does not have offsets, which this command needs; upgrade it"
                         + " (a replicated gateway has them once every member is upgraded and running)";
-            case LOGIN_REQUIRED -> "the gateway requires a login; pass --credentials";
-            case WRONG_CREDENTIALS -> "the gateway login failed; check the name and secret in the --credentials file";
+            case LOGIN_REQUIRED -> "the gateway requires a login; " + PASS_LOGIN;
+            case WRONG_CREDENTIALS -> "the gateway login failed; " + CHECK_LOGIN;
             case NOT_ALLOWED ->
                 "this principal has no right to use this resource in this way: reading needs read, write or acquire,"
                         + " and writing one of the last two; an operator can grant it with: fencegate sequencer access";
@@ -364,8 +380,9 @@ public final class ClientErrors {
 
     private static CommandException loginRefused(final LoginRefusedException refused) {
         final String meaning = switch (refused.refusal()) {
-            case WRONG_CREDENTIALS -> "the sequencer login failed; check the name and secret in the --credentials file";
-            case LOGIN_REQUIRED -> "the sequencer requires a login; pass --credentials";
+            case WRONG_CREDENTIALS ->
+                refused.isUnsigned() ? "the sequencer" + UNSIGNED : "the sequencer login failed; " + CHECK_LOGIN;
+            case LOGIN_REQUIRED -> "the sequencer requires a login; " + PASS_LOGIN;
             case SESSION_LIMIT ->
                 "the sequencer has reached its session limit; retry later, or raise sequencer.sessions.max";
         };

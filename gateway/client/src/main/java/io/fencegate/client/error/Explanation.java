@@ -13,9 +13,9 @@ import io.fencegate.core.login.LoginRefusal;
  * @param advice what to do, as a sentence; empty if there is nothing to do
  */
 record Explanation(String problem, String advice) {
-    private static final String LOGIN_ADVICE =
-            "Check the name and secret. A server without a credentials file cannot sign the login, and needs"
-                    + " signature=optional.";
+    static final Explanation UNSIGNED = new Explanation(
+            "The sequencer did not sign the login",
+            "It has no credentials file, or is an impostor. To accept that, add signature=optional to the URL.");
 
     static final Explanation GATEWAY_UNAVAILABLE = new Explanation(
             "The call to the gateway timed out or was interrupted",
@@ -92,7 +92,10 @@ record Explanation(String problem, String advice) {
     private static Explanation ofLogin(final Verdict verdict) {
         return switch (verdict) {
             case LOGIN_REQUIRED -> new Explanation("The gateway requires a login", "Configure credentials.");
-            case WRONG_CREDENTIALS -> new Explanation("Authentication with the gateway failed", LOGIN_ADVICE);
+            case WRONG_CREDENTIALS ->
+                new Explanation(
+                        "Authentication with the gateway failed",
+                        "Check the name and secret, and that the gateway's credentials file has them.");
             case NOT_ALLOWED ->
                 new Explanation(
                         "The principal has no right to use this resource in this way",
@@ -202,7 +205,8 @@ record Explanation(String problem, String advice) {
 
     static Explanation of(final LoginRefusal refusal) {
         return switch (refusal) {
-            case WRONG_CREDENTIALS -> new Explanation("Authentication with the sequencer failed", LOGIN_ADVICE);
+            case WRONG_CREDENTIALS ->
+                new Explanation("Authentication with the sequencer failed", "Check the name and secret.");
             case LOGIN_REQUIRED -> new Explanation("The sequencer requires a login", "Configure credentials.");
             case SESSION_LIMIT ->
                 new Explanation(

@@ -12,6 +12,9 @@ public class LoginRefusedException extends FencegateException {
     /** The principal's name. */
     private final String name;
 
+    /** Whether the server's signature is missing. */
+    private final boolean isUnsigned;
+
     /**
      * Creates the exception.
      *
@@ -20,12 +23,39 @@ public class LoginRefusedException extends FencegateException {
      * @param details details as {@code name=value} pairs
      */
     public LoginRefusedException(final LoginRefusal refusal, final String name, final String details) {
+        this(refusal, name, details, false);
+    }
+
+    private LoginRefusedException(
+            final LoginRefusal refusal, final String name, final String details, final boolean isUnsigned) {
         super(
-                Explanation.of(refusal),
+                isUnsigned ? Explanation.UNSIGNED : Explanation.of(refusal),
                 "refusal=" + refusal + (name.isEmpty() ? "" : " name=" + name) + " " + details,
                 null);
         this.refusal = refusal;
         this.name = name;
+        this.isUnsigned = isUnsigned;
+    }
+
+    /**
+     * For the library's own use: creates the exception for a sequencer that has admitted the client without signing.
+     *
+     * @param name the principal's name
+     * @param details details as {@code name=value} pairs
+     * @return the exception, whose refusal is {@code WRONG_CREDENTIALS}
+     * @hidden
+     */
+    public static LoginRefusedException ofUnsigned(final String name, final String details) {
+        return new LoginRefusedException(LoginRefusal.WRONG_CREDENTIALS, name, details, true);
+    }
+
+    /**
+     * {@return whether the client has refused a sequencer that did not sign the login} Internal.
+     *
+     * @hidden
+     */
+    public boolean isUnsigned() {
+        return isUnsigned;
     }
 
     /** {@return the reason for the refusal} */

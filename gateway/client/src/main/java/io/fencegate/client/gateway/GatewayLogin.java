@@ -109,6 +109,9 @@ final class GatewayLogin implements FragmentHandler {
      * Fails the login with {@code WRONG_CREDENTIALS}, because the gateway has not proved that it knows the credentials.
      */
     private void refuseServer(final Header frame) {
+        if (exchange == null || exchange.lacksSignature()) {
+            login.secrets().onGatewayUnsigned();
+        }
         isServerRefused = true;
         isInProgress = true;
         length = 0;

@@ -81,6 +81,11 @@ public final class LoginExchange implements CredentialsSupplier {
         return !isForged && (isSigned || !login.isServerSignatureRequired());
     }
 
+    /** {@return whether the server's signature is required and missing, and not wrong} */
+    public boolean lacksSignature() {
+        return !isForged && !acceptsServer();
+    }
+
     /** Records that the server has accepted the login. */
     public void onAccepted() {
         if (secret != null) {

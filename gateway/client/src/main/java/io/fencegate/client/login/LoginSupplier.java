@@ -15,6 +15,10 @@ public final class LoginSupplier {
     private final Login login;
     private final LoginPlace serverKind;
     private LoginExchange exchange;
+
+    /** The exchange in which the server admitted the client without signing, or null. */
+    private LoginExchange unsigned;
+
     private LoginRefusal refusal;
     private int consecutiveRefusals;
     private boolean hasNewRefusal;
@@ -38,6 +42,7 @@ public final class LoginSupplier {
 
     /** {@return the result of {@link LoginExchange#acceptsServer} for the newest connection} */
     public boolean acceptsServer() {
+        unsigned = exchange.lacksSignature() ? exchange : null;
         return exchange.acceptsServer();
     }
 
@@ -59,6 +64,7 @@ public final class LoginSupplier {
     public void onRefused(final LoginRefusal reason) {
         consecutiveRefusals++;
         hasNewRefusal = true;
+        unsigned = reason == null && unsigned == exchange ? unsigned : null;
         if (reason != null) {
             refusal = reason;
         } else {
@@ -73,6 +79,11 @@ public final class LoginSupplier {
     /** {@return why the last attempt was refused, or null if it was not} */
     public LoginRefusal refusal() {
         return refusal;
+    }
+
+    /** {@return whether the cause of the {@link #refusal()} is that the server did not sign the login} */
+    public boolean isUnsigned() {
+        return unsigned != null;
     }
 
     /**

@@ -30,6 +30,7 @@ public final class SecretTracker {
     private boolean isCurrentAccepted;
     private boolean usesPrevious;
     private boolean hasWarned;
+    private boolean isGatewayUnsigned;
 
     /** Reads a secret from its file. */
     @FunctionalInterface
@@ -99,6 +100,16 @@ public final class SecretTracker {
     /** Returns whether a kind of server has refused the login since it last accepted it. */
     public synchronized boolean isRefused() {
         return refusals.values().stream().anyMatch(sinceLogin -> sinceLogin.hasStarted);
+    }
+
+    /** Records that the client has refused a gateway that did not sign the login. */
+    public synchronized void onGatewayUnsigned() {
+        isGatewayUnsigned = true;
+    }
+
+    /** Returns whether that has happened. It is reported as {@code WRONG_CREDENTIALS}, although the secret may be right. */
+    public synchronized boolean isGatewayUnsigned() {
+        return isGatewayUnsigned;
     }
 
     /** A series of refusals. A long gap starts a new one, which may belong to the next rotation. */

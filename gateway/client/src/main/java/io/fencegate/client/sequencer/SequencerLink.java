@@ -256,10 +256,13 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
 
     /** Returns why the sequencer refuses the login, or null. */
     public LoginRefusedException loginRefusal() {
-        return logins.refusal() == null || connection.isConnected()
-                ? null
-                : new LoginRefusedException(
-                        logins.refusal(), logins.name(), "unreachable=sequencer endpoints=" + endpoints());
+        return logins.refusal() == null || connection.isConnected() ? null : refused("endpoints=" + endpoints());
+    }
+
+    private LoginRefusedException refused(final String details) {
+        return logins.isUnsigned()
+                ? LoginRefusedException.ofUnsigned(logins.name(), details)
+                : new LoginRefusedException(logins.refusal(), logins.name(), "refusedBy=sequencer " + details);
     }
 
     /** Returns why a command got no response, as far as that is known. */
@@ -278,7 +281,7 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
                     "The thread was interrupted: " + details + ". The call can be retried.", null);
         }
         if (logins.refusal() != null && !isConnected) {
-            return new LoginRefusedException(logins.refusal(), logins.name(), details);
+            return refused("endpoints=" + endpoints() + " command=" + kind + " resource=" + resource);
         }
         if (relay != null && !relay.isConnected()) {
             return relay.failure();

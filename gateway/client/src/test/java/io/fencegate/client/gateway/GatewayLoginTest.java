@@ -22,8 +22,9 @@ class GatewayLoginTest {
     @ValueSource(booleans = {true, false})
     void anUnsignedGatewayIsRefusedOnce(final boolean asksForLogin) {
         final List<Integer> verdicts = new ArrayList<>();
+        final Login alice = Login.of("alice", "a secret of alice").requiringServerSignature();
         final GatewayLogin login = new GatewayLogin(
-                Login.of("alice", "a secret of alice").requiringServerSignature(),
+                alice,
                 (buffer, offset, length, header) -> verdicts.add((int) new RequestRefusedDecoder()
                         .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
                         .verdict()));
@@ -38,5 +39,6 @@ class GatewayLoginTest {
 
         assertEquals(List.of(Verdict.WRONG_CREDENTIALS.code()), verdicts);
         assertTrue(login.isInProgress(), "no request may be sent");
+        assertTrue(alice.secrets().isGatewayUnsigned());
     }
 }

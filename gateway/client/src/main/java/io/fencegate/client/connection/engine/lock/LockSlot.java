@@ -208,6 +208,9 @@ public final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     }
 
     private NotReachableException outage(final Server server) {
+        if (loop.isLoginRefused(server)) {
+            return loop.refusedLogin(server, name);
+        }
         return new NotReachableException(
                 "Gave up on a lock that may be free, because the " + server + " did not respond: resource=" + name
                         + ". Check that it is running and reachable.",

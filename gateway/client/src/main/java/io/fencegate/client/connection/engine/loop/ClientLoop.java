@@ -242,6 +242,13 @@ public final class ClientLoop {
         });
     }
 
+    /** Returns whether a server is missing because of the login, and not because it is silent. */
+    public boolean isLoginRefused(final Server server) {
+        return locked(() -> server == Server.GATEWAY && hasClient() && !lacksProxy()
+                ? client.isLoginRefused()
+                : connectFailure() instanceof LoginRefusedException);
+    }
+
     /** Returns whether the client has lost its proxy. Needs the mutex. */
     boolean lacksProxy() {
         return client != null && client.proxyFailure() != null;
@@ -376,12 +383,24 @@ public final class ClientLoop {
     }
 
     public NotReachableException timedOut(final Server server, final String resource) {
+        if (isLoginRefused(server)) {
+            return refusedLogin(server, resource);
+        }
         return new NotReachableException(
                 "The " + server + " did not respond in time: unreachable=" + server + " resource=" + resource
                         + " timeoutMs=" + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
                         + (server == Server.GATEWAY ? noLeaderReport() : "")
                         + ". Check that it is running at the address in the connection string.",
                 connectFailure());
+    }
+
+    /** Returns the exception for a call that ends while the login is repeated, as during a rotation. */
+    public NotReachableException refusedLogin(final Server server, final String resource) {
+        final FencegateException cause = connectFailure();
+        return new NotReachableException(
+                "The login has failed, and is being retried: server=" + server + " resource=" + resource + ". "
+                        + (cause == null ? "Check the name and secret." : cause.getMessage()),
+                cause);
     }
 
     public void add(final Task task) {

@@ -34,6 +34,7 @@ public final class Reachability implements Task {
     private Server reported;
 
     private String reportedMessage;
+    private boolean wasRefused;
     private long checkedNs = reachedNs;
 
     /** {@code description} names the connection in the log, and must not hold a secret. */
@@ -92,9 +93,15 @@ public final class Reachability implements Task {
         checkedNs = nowNs;
         final Server server = loop.lacksProxy() ? Server.PROXY : missing;
         final Throwable cause = loop.connectFailure();
-        final String message = "The " + server + " is unreachable; reconnecting: unreachable=" + server
+        final boolean isRefused = loop.isLoginRefused(server);
+        final String message = (isRefused
+                        ? "The login has failed; retrying: server=" + server
+                        : "The " + server + " is unreachable; reconnecting: unreachable=" + server)
                 + (cause == null ? "" : " cause=\"" + cause.getMessage() + '"');
-        if (server != reported || server == Server.PROXY && !message.equals(reportedMessage)) {
+        if (server != reported
+                || isRefused != wasRefused
+                || server == Server.PROXY && !message.equals(reportedMessage)) {
+            wasRefused = isRefused;
             reportedMessage = message;
             report(server, Level.WARNING, message);
         }

@@ -137,10 +137,13 @@ final class QueryQueue<T> implements Task {
             if (leftNs > 0 || request != null && request.isLoggingIn()) {
                 return leftNs > 0 ? leftNs : loop.graceNs();
             }
-            result.completeExceptionally(new NotReachableException(
-                    "The wait has ended, and the " + server + " did not respond: unreachable=" + server + " resource="
-                            + name + ". Check that it is running and reachable.",
-                    loop.connectFailure()));
+            result.completeExceptionally(
+                    loop.isLoginRefused(server)
+                            ? loop.refusedLogin(server, name)
+                            : new NotReachableException(
+                                    "The wait has ended, and the " + server + " did not respond: unreachable=" + server
+                                            + " resource=" + name + ". Check that it is running and reachable.",
+                                    loop.connectFailure()));
             return 0;
         }
 
