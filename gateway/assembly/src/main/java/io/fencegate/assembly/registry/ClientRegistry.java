@@ -30,12 +30,18 @@ final class ClientRegistry implements Registry {
     private final FencegateClient client;
     private final String endpoints;
     private final Optional<SealKeyFile> keys;
+    private final RefusalAdvice advice;
     private Sealer sealer = Sealer.none();
 
-    ClientRegistry(final FencegateClient client, final String endpoints, final Optional<SealKeyFile> keys) {
+    ClientRegistry(
+            final FencegateClient client,
+            final String endpoints,
+            final Optional<SealKeyFile> keys,
+            final RefusalAdvice advice) {
         this.client = client;
         this.endpoints = endpoints;
         this.keys = keys;
+        this.advice = advice;
     }
 
     @Override
@@ -54,9 +60,10 @@ final class ClientRegistry implements Registry {
                     throw new AssemblyException(
                             FailureKind.REFUSED,
                             refused.verdict() + ": the sequencer does not accept this server's reports; "
-                                    + (refused.verdict() == LeaseVerdict.BAD_SEAL
-                                            ? "set seal.key.file to the sequencer's key"
-                                            : "set a seal key, or set client.credentials.file to a login with the right operate"));
+                                    + advice.or(
+                                            refused.verdict() == LeaseVerdict.BAD_SEAL
+                                                    ? "set seal.key.file to the sequencer's key"
+                                                    : "set a seal key, or set client.credentials.file to a login with the right operate"));
                 }
                 if (tries == LEVEL_TRIES_MAX) {
                     throw refused;

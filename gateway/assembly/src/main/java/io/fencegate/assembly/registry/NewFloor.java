@@ -101,8 +101,8 @@ public final class NewFloor {
      * @param endpoints the sequencer's nodes; empty if the client knows only proxies
      */
     public Floor from(final FencegateClient client, final String endpoints, final SealKeyFile keys) {
-        final Registry registry =
-                new ClientRegistry(client, endpoints, Optional.of(keys).filter(SealKeyFile::exists));
+        final Registry registry = new ClientRegistry(
+                client, endpoints, Optional.of(keys).filter(SealKeyFile::exists), RefusalAdvice.OF_SETTINGS);
         return from(registry, WAIT, survivors.getFirst().partition());
     }
 

@@ -52,6 +52,7 @@ public final class RuleFollower implements Agent {
 
     private final SequencerRegistry sequencer;
     private final Optional<SealKeyFile> keys;
+    private final RefusalAdvice advice;
     private final Sealing sealing;
     private final RuleRelay relay;
     private final BooleanSupplier isNeeded;
@@ -71,6 +72,7 @@ public final class RuleFollower implements Agent {
         relay = components.rules();
         listener = components.listener();
         keys = SealKeyFile.configured(configuration);
+        advice = RefusalAdvice.of(configuration);
         sequencer = new SequencerRegistry(
                 configuration, keys, settings -> Drivers.launchForCheckIns(settings, sealing), listener);
         sequencer.moveToBackground();
@@ -163,8 +165,10 @@ public final class RuleFollower implements Agent {
             requireNotAllowed(refused);
             throw new AssemblyException(
                     FailureKind.REFUSED,
-                    "NOT_ALLOWED; set seal.key.file to the sequencer's key, or client.credentials.file to a login with"
-                            + " the right operate");
+                    "NOT_ALLOWED; "
+                            + advice.or(
+                                    "set seal.key.file to the sequencer's key, or client.credentials.file to a login"
+                                            + " with the right operate"));
         }
     }
 

@@ -65,6 +65,7 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
     private final Function<Configuration, MediaDriver> drivers;
     private final AssemblyListener listener;
     private final String endpoints;
+    private final RefusalAdvice advice;
     private MediaDriver driver;
     private Optional<LocalDriver> local = Optional.empty();
     private FencegateClient client;
@@ -103,6 +104,7 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
         this.keys = keys;
         this.listener = listener;
         endpoints = endpointsOf(configuration);
+        advice = RefusalAdvice.of(configuration);
     }
 
     /** Returns the sequencer's nodes as a client lists them; empty if there are none, or tokens are external. */
@@ -236,7 +238,7 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
         }
         if (client == null) {
             client = FencegateClient.connect(config(deadlineNs));
-            connected = new ClientRegistry(client, endpoints, keys);
+            connected = new ClientRegistry(client, endpoints, keys, advice);
         }
         polledNs = System.nanoTime();
         return connected;
@@ -273,20 +275,28 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
         return config.withSequencer(endpoints, egress.toString());
     }
 
-    private static void requireTooOld(final LeaseRefusedException refused) {
+    private void requireTooOld(final LeaseRefusedException refused) {
         if (refused.verdict() != LeaseVerdict.MALFORMED) {
             throw new AssemblyException(
                     FailureKind.REFUSED,
-                    refused.verdict() + ": the sequencer does not let this principal register a journal; set"
-                            + " client.credentials.file to a login with the right operate");
+                    refused.verdict() + ": the sequencer does not let this principal register a journal; "
+                            + advice.or("set client.credentials.file to a login with the right operate"));
         }
     }
 
-    private static void requireBusy(final LoginRefusedException refused) {
+    private void requireBusy(final LoginRefusedException refused) {
+        if (refused.isUnsigned()) {
+            throw new AssemblyException(
+                    FailureKind.REFUSED,
+                    refused.refusal()
+                            + ": the sequencer did not sign the login, so it has no credentials file, or is an"
+                            + " impostor; to accept that, set client.signature.required=false");
+        }
         if (refused.refusal() != LoginRefusal.SESSION_LIMIT) {
             throw new AssemblyException(
                     FailureKind.REFUSED,
-                    refused.refusal() + ": the sequencer refused the login; check client.credentials.file");
+                    refused.refusal() + ": the sequencer refused the login; "
+                            + advice.or("check client.credentials.file"));
         }
     }
 
