@@ -116,7 +116,11 @@ class ProxyTest {
                 assertEquals(0, proxy.awaitExit(), proxy.err() + up.err());
             }
             assertTrue(proxy.err().contains("proxy has stopped"), proxy.err());
-            assertTrue(proxy.err().contains("WRONG_CREDENTIALS principal= omitted=0 subject=proxy"), proxy.err());
+            assertTrue(
+                    proxy.err()
+                            .matches(
+                                    "(?s).*WRONG_CREDENTIALS principal= omitted=0 address=127.0.0.1:\\d+ subject=proxy.*"),
+                    proxy.err());
             assertFalse(proxy.err().contains(secret), proxy.err());
             assertFalse(proxy.err().contains(ticket), proxy.err());
             assertFalse(Files.exists(system().resolve("proxy0.counters"), LinkOption.NOFOLLOW_LINKS));

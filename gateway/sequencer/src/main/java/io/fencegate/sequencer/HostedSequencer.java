@@ -6,6 +6,7 @@ import io.aeron.security.AuthenticatorSupplier;
 import io.fencegate.cluster.ClusterNode;
 import io.fencegate.cluster.HostedService;
 import io.fencegate.cluster.NodeSupervisor;
+import io.fencegate.cluster.aeron.ClusterInternals;
 import io.fencegate.cluster.aeron.ConsensusSessions;
 import io.fencegate.cluster.aeron.SessionBindings;
 import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
@@ -108,7 +109,8 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
 
     @Override
     public AuthenticatorSupplier authenticators() {
-        return () -> new LoginAuthenticator(LoginPlace.SEQUENCER, config.login(), counters, new AuditLog(notices));
+        return () -> new LoginAuthenticator(
+                LoginPlace.SEQUENCER, config.login(), counters, new AuditLog(notices), ClusterInternals::addressOf);
     }
 
     @Override

@@ -45,6 +45,18 @@ class LogFieldsTest {
         }
     }
 
+    @Test
+    void theAddressOfAFailedLoginIsAField() {
+        assertEquals(
+                "{\"request\":\"login\",\"result\":\"WRONG_CREDENTIALS\",\"principal\":\"\",\"omitted\":0,"
+                        + "\"address\":\"[::1]:4711\",\"subject\":\"proxy\"}",
+                LogFields.of(
+                                "audit: request=login result=WRONG_CREDENTIALS principal= omitted=0"
+                                        + " address=[::1]:4711 subject=proxy",
+                                null)
+                        .toString());
+    }
+
     /** Some readers end a line at U+0085 and U+2028, and a terminal obeys U+009B and U+202E. */
     @Test
     void aLabelCannotEndAJsonLineOrControlATerminal() {

@@ -9,6 +9,7 @@ import io.aeron.cluster.ConsensusModuleControl;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.security.SessionProxy;
 import io.fencegate.transport.driver.DriverInternals;
 import io.fencegate.transport.driver.PrivateMembers;
 import java.lang.invoke.VarHandle;
@@ -19,6 +20,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.agrona.concurrent.AgentRunner;
 
 /**
@@ -55,6 +58,14 @@ public final class ClusterInternals {
     private static final VarHandle NEXT_SESSION_ID = MEMBERS.field(SESSION_MANAGER, "nextSessionId", long.class);
     private static final VarHandle HAS_LEADER_EVENT =
             MEMBERS.field("io.aeron.cluster.ClusterSession", "hasNewLeaderEventPending", boolean.class);
+
+    private static final VarHandle PROXIED_SESSION =
+            MEMBERS.field("io.aeron.cluster.ClusterSessionProxy", "clusterSession", ClusterClientSession.class);
+    private static final VarHandle SESSION_INFO =
+            MEMBERS.field("io.aeron.cluster.ClusterSession", "sessionInfo", String.class);
+
+    /** Matches only at the end of a session's description, whose start the client chooses. */
+    private static final Pattern SOURCE = Pattern.compile("sourceIdentity=(\\S+) sessionId=-?\\d+\\z");
 
     private static final String INGRESS_ADAPTER = "io.aeron.cluster.IngressAdapter";
     private static final VarHandle INGRESS = MEMBERS.field(AGENT, "ingressAdapter", Object.class);
@@ -180,6 +191,12 @@ public final class ClusterInternals {
         final boolean isPending = (boolean) HAS_LEADER_EVENT.get(session);
         HAS_LEADER_EVENT.set(session, false);
         return isPending;
+    }
+
+    /** Returns where a session's connect request came from, which Aeron does not pass to an authenticator; or empty. */
+    public static String addressOf(final SessionProxy session) {
+        final Matcher source = SOURCE.matcher((String) SESSION_INFO.get((Object) PROXIED_SESSION.get(session)));
+        return source.find() ? source.group(1) : "";
     }
 
     ControlledFragmentAssembler udpIngress() {

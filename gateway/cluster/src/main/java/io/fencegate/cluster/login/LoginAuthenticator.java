@@ -13,6 +13,7 @@ import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Authenticates sessions with SCRAM, or admits every client if there are no credentials. No client is admitted while
@@ -41,6 +42,7 @@ public final class LoginAuthenticator implements Authenticator {
     private final LoginConfig config;
     private final LoginCounters counters;
     private final AuditLog audit;
+    private final Function<SessionProxy, String> addresses;
     private final SessionLimit sessionLimit;
     private final SecureRandom random = new SecureRandom();
     private final Map<Long, Attempt> attempts;
@@ -51,10 +53,16 @@ public final class LoginAuthenticator implements Authenticator {
      * @param service the service that a proof is bound to
      * @param config the credentials and the session limit
      * @param audit gets the failed logins
+     * @param addresses gives the address of a session's client, for those
      */
     public LoginAuthenticator(
-            final LoginPlace service, final LoginConfig config, final LoginCounters counters, final AuditLog audit) {
+            final LoginPlace service,
+            final LoginConfig config,
+            final LoginCounters counters,
+            final AuditLog audit,
+            final Function<SessionProxy, String> addresses) {
         this.audit = audit;
+        this.addresses = addresses;
         this.service = service;
         this.config = config;
         this.counters = counters;
@@ -120,18 +128,20 @@ public final class LoginAuthenticator implements Authenticator {
         } else if (attempt.hasResponse && attempt.check.accepts(attempt.proof)) {
             onProven(session, attempt, nowMs);
         } else if (attempt.hasResponse) {
-            onRefused(LoginRefusal.WRONG_CREDENTIALS, attempt.hello.principal(), nowMs);
+            onRefused(session, LoginRefusal.WRONG_CREDENTIALS, attempt.hello.principal(), nowMs);
             reject(session);
         }
     }
 
-    private void onRefused(final LoginRefusal refusal, final Principal claimed, final long nowMs) {
+    private void onRefused(
+            final SessionProxy session, final LoginRefusal refusal, final Principal claimed, final long nowMs) {
         counters.onLoginRefused();
         final boolean isKnown = config.credentials().book().knows(claimed);
         audit.onLoginRefused(
                 nowMs,
                 refusal.name(),
                 isKnown ? claimed : Principal.ANONYMOUS,
+                addresses.apply(session),
                 service.name().toLowerCase(Locale.ROOT));
     }
 
@@ -159,7 +169,7 @@ public final class LoginAuthenticator implements Authenticator {
     /** Handles a client that sent no login hello, and so is not a Fencegate client. */
     private void onMissingHello(final SessionProxy session, final long nowMs) {
         if (!config.isAnonymous()) {
-            onRefused(LoginRefusal.LOGIN_REQUIRED, Principal.ANONYMOUS, nowMs);
+            onRefused(session, LoginRefusal.LOGIN_REQUIRED, Principal.ANONYMOUS, nowMs);
             reject(session);
         } else if (!sessionLimit.hasCapacity(nowMs)) {
             counters.onSessionRefused();

@@ -62,8 +62,8 @@ class LoginAuthenticatorTest {
         assertEquals(2, counters.loginsRefused);
         assertEquals(
                 List.of(
-                        "audit: request=login result=WRONG_CREDENTIALS principal=alice omitted=0 subject=sequencer",
-                        "audit: request=login result=WRONG_CREDENTIALS principal= omitted=0 subject=sequencer"),
+                        "audit: request=login result=WRONG_CREDENTIALS principal=alice omitted=0 address=host:1 subject=sequencer",
+                        "audit: request=login result=WRONG_CREDENTIALS principal= omitted=0 address=host:2 subject=sequencer"),
                 logged,
                 "an unknown name may be a secret");
 
@@ -268,7 +268,12 @@ class LoginAuthenticatorTest {
     }
 
     private LoginAuthenticator authenticator(final LoginConfig admission) {
-        return new LoginAuthenticator(LoginPlace.SEQUENCER, admission, counters, new AuditLog(logged::add));
+        return new LoginAuthenticator(
+                LoginPlace.SEQUENCER,
+                admission,
+                counters,
+                new AuditLog(logged::add),
+                session -> "host:" + session.sessionId());
     }
 
     private static final class Counts implements LoginCounters {

@@ -17,9 +17,9 @@ import org.agrona.DirectBuffer;
  * <p>Thread-safe. Allocates only for the lines that it writes.
  */
 public final class AuditLog {
-    /** Matches a line. Its groups are the values. */
+    /** Matches a line. Its groups are the values. Only a failed login has an address. */
     public static final String PATTERN =
-            "audit: request=(\\w+) result=(\\w+) principal=(\\S*) omitted=(\\d+) subject=(.*)";
+            "audit: request=(\\w+) result=(\\w+) principal=(\\S*) omitted=(\\d+) (?:address=(\\S+) )?subject=(.*)";
 
     /** Stands for the principal of a change that needs the secret file, and no login. */
     public static final String SECRET_FILE = "(secret-file)";
@@ -51,7 +51,7 @@ public final class AuditLog {
      * @return the line
      */
     public static String change(final String request, final String principal, final String subject) {
-        return line(request, "DONE", principal, 0, subject);
+        return line(request, "DONE", principal, 0, "", subject);
     }
 
     /**
@@ -75,7 +75,7 @@ public final class AuditLog {
             final String subject = length == 0
                     ? ""
                     : name.getStringWithoutLengthUtf8(offset, Math.min(length, ResourceName.LENGTH_MAX));
-            write(line(request, "NOT_ALLOWED", principal.name(), omitted, subject));
+            write(line(request, "NOT_ALLOWED", principal.name(), omitted, "", subject));
         }
     }
 
@@ -85,12 +85,17 @@ public final class AuditLog {
      * @param nowMs the time of any clock, for the rate limit
      * @param verdict the name of the refusal
      * @param principal the claimed one if it exists, and otherwise the anonymous one: an unknown name may be a secret
+     * @param address from which the login came, as {@code host:port} or {@code aeron:ipc}; empty if unknown
      * @param service that refused it
      */
     public synchronized void onLoginRefused(
-            final long nowMs, final String verdict, final Principal principal, final String service) {
+            final long nowMs,
+            final String verdict,
+            final Principal principal,
+            final String address,
+            final String service) {
         if (isWithinLimit(nowMs)) {
-            write(line("login", verdict, principal.name(), omitted, service));
+            write(line("login", verdict, principal.name(), omitted, address, service));
         }
     }
 
@@ -117,8 +122,9 @@ public final class AuditLog {
             final String result,
             final String principal,
             final long omitted,
+            final String address,
             final String subject) {
         return "audit: request=" + request + " result=" + result + " principal=" + principal + " omitted=" + omitted
-                + " subject=" + subject;
+                + (address.isEmpty() ? "" : " address=" + address) + " subject=" + subject;
     }
 }

@@ -7,6 +7,7 @@ import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.proxy.metrics.ProxyCounters;
 import io.fencegate.proxy.resp.ReplyEncoder;
 import io.fencegate.proxy.resp.Request;
+import java.net.InetSocketAddress;
 import java.util.stream.Collectors;
 
 /** Checks whether a call may run, and starts it. Only the event loop uses it. */
@@ -31,8 +32,8 @@ public final class Commands {
         logins = new LoginCommands(counters);
     }
 
-    public Session newSession() {
-        return new Session(++sessionCount, backend.newCaller(), isLoginRequired);
+    public Session newSession(final InetSocketAddress peer) {
+        return new Session(++sessionCount, peer, backend.newCaller(), isLoginRequired);
     }
 
     /** Starts a call, which is done when this returns, or after a later duty cycle of the backend. */

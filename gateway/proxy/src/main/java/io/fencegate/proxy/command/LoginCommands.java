@@ -1,12 +1,16 @@
 package io.fencegate.proxy.command;
 
 import io.fencegate.client.relay.ProxyStatus;
+import io.fencegate.core.access.AuditLog;
+import io.fencegate.core.access.Principal;
 import io.fencegate.proxy.backend.Failure;
 import io.fencegate.proxy.backend.Result;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.proxy.metrics.ProxyCounters;
 import io.fencegate.proxy.resp.ReplyEncoder;
+import io.netty.util.NetUtil;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /**
  * The commands that can carry a login: {@code AUTH}, {@code HELLO} and {@code FG.STATUS}. One that fails changes neither
@@ -18,6 +22,7 @@ final class LoginCommands {
     /** A shorter principal may occur in a message by chance, and hiding it would garble the message. */
     private static final int HIDDEN_LENGTH_MIN = 8;
 
+    private final AuditLog audit = new AuditLog(LoggerFactory.getLogger(LoginCommands.class)::info);
     private final ProxyCounters counters;
 
     LoginCommands(final ProxyCounters counters) {
@@ -101,12 +106,21 @@ final class LoginCommands {
             @Override
             public void onFailure(final Failure failure) {
                 counters.increment(ProxyCounter.LOGIN_FAILURES);
+                if (failure.verdict().equals("WRONG_CREDENTIALS")) {
+                    logRefusal(session, failure);
+                }
                 if (++session.loginFailures >= FAILURES_MAX) {
                     call.markLast();
                 }
                 call.fail(withoutPrincipal(failure, principal));
             }
         };
+    }
+
+    /** Leaves out the name, because the proxy does not know whether that is a principal or a secret. */
+    private void logRefusal(final Session session, final Failure failure) {
+        final String address = session.peer == null ? "" : NetUtil.toSocketAddressString(session.peer);
+        audit.onLoginRefused(System.currentTimeMillis(), failure.verdict(), Principal.ANONYMOUS, address, "proxy");
     }
 
     /** A client that swaps the two arguments sends its secret as the principal. */

@@ -3,6 +3,7 @@ package io.fencegate.proxy.command;
 import io.fencegate.client.relay.Topology;
 import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.proxy.backend.Caller;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -12,6 +13,7 @@ public final class Session {
     private static final int CACHED_TICKET_LENGTH_MAX = 512;
 
     final long id;
+    final InetSocketAddress peer;
     boolean isResp3;
     boolean needsLogin;
     boolean hasLoggedIn;
@@ -29,8 +31,9 @@ public final class Session {
     private byte[] ticketBytes;
     private String ticket;
 
-    Session(final long id, final Caller caller, final boolean needsLogin) {
+    Session(final long id, final InetSocketAddress peer, final Caller caller, final boolean needsLogin) {
         this.id = id;
+        this.peer = peer;
         this.caller = caller;
         this.needsLogin = needsLogin;
     }

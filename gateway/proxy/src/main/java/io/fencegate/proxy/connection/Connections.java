@@ -202,7 +202,8 @@ public final class Connections {
         if (tls != null) {
             tls.addTo(channel);
         }
-        final Connection connection = new Connection(this, channel, commands.newSession(), tls != null);
+        final Connection connection =
+                new Connection(this, channel, commands.newSession(channel.remoteAddress()), tls != null);
         channel.pipeline().addLast(new ConnectionAdapter(this, connection));
         all.add(connection);
         if (isRefused) {

@@ -23,6 +23,7 @@ import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
+import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
@@ -52,6 +53,7 @@ public final class SecuredServers implements AutoCloseable {
     private final PortReservation ports = PortReservation.udp(HOST, 4 + MemberAddress.PORTS);
     private final List<MemberAddress> members = List.of(MemberAddress.of(HOST, ports.first() + 4));
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    private final Queue<String> notices = new ConcurrentLinkedQueue<>();
     private final SequencerCluster sequencer;
     private final MediaDriver driver;
     private final Gateway gateway;
@@ -81,7 +83,17 @@ public final class SecuredServers implements AutoCloseable {
                 .get(0)
                 .withGrantDelayMs(grantDelayMs)
                 .with(new LoginConfig(LoginConfig.SESSIONS_MAX_DEFAULT, atSequencer, Principal.ANONYMOUS));
-        sequencer = SequencerCluster.launch(List.of(node), (member, reason, details, cause) -> failures.add(details));
+        sequencer = SequencerCluster.launch(List.of(node), new StopListener() {
+            @Override
+            public void onStopped(final int member, final Reason reason, final String details, final Throwable cause) {
+                failures.add(details);
+            }
+
+            @Override
+            public void onProgress(final int member, final String message) {
+                notices.add(message);
+            }
+        });
         final MediaDriver.Context context = ClientDriverDirectories.newContext(directory)
                 .aeronDirectoryName(aeron.toString())
                 .threadingMode(ThreadingMode.SHARED)
@@ -134,6 +146,11 @@ public final class SecuredServers implements AutoCloseable {
 
     String url() {
         return "fencegate://" + address(4) + "?gateway=" + address(0);
+    }
+
+    /** Returns what the sequencer has logged. */
+    List<String> notices() {
+        return List.copyOf(notices);
     }
 
     long responses(final Verdict verdict) {

@@ -31,15 +31,21 @@ final class LoginAdapter implements ControlledFragmentHandler, StreamLogins.Atte
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final LoginContext logins;
     private final Runnable readOne;
+    private final String address;
     private final LoginAttempt attempt;
     private final LoginPublisher publisher;
 
-    LoginAdapter(final LoginContext logins, final Image requests, final ExclusivePublication responses) {
+    LoginAdapter(
+            final LoginContext logins,
+            final Image requests,
+            final ExclusivePublication responses,
+            final String address) {
         this.logins = logins;
         attempt = new LoginAttempt(logins.credentials());
         publisher = new LoginPublisher((message, length) -> responses.offer(message, 0, length));
         final FrameReader reader = FrameReader.of(requests, this, () -> refuse(attempt.onOther(), 0));
         readOne = () -> reader.poll(1);
+        this.address = address;
     }
 
     LoginAdapter(final LoginContext logins, final TrunkStream stream) {
@@ -47,6 +53,7 @@ final class LoginAdapter implements ControlledFragmentHandler, StreamLogins.Atte
         attempt = new LoginAttempt(logins.credentials());
         publisher = new LoginPublisher((message, length) -> stream.offer(message, 0, message, length));
         readOne = () -> stream.poll(this, 1);
+        address = stream.proxyAddress();
     }
 
     @Override
@@ -110,7 +117,7 @@ final class LoginAdapter implements ControlledFragmentHandler, StreamLogins.Atte
         logins.onRefused(verdict);
         // A client learns from a first refusal that it has to log in, which is no failed login.
         if (attempt.state() == LoginAttempt.State.REFUSED) {
-            logins.onFailed(verdict, attempt.claimed());
+            logins.onFailed(verdict, attempt.claimed(), address);
         }
     }
 

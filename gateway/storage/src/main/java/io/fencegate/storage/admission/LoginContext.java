@@ -55,7 +55,7 @@ public final class LoginContext implements StreamLogins {
         counters.countLoginRefused(verdict);
     }
 
-    void onFailed(final Verdict verdict, final Principal claimed) {
-        counters.logLoginFailed(verdict, claimed);
+    void onFailed(final Verdict verdict, final Principal claimed, final String address) {
+        counters.logLoginFailed(verdict, claimed, address);
     }
 }

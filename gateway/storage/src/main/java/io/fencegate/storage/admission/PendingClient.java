@@ -66,7 +66,7 @@ final class PendingClient {
         }
         if (state == State.CONNECTING && responses.isConnected()) {
             login = logins.isRequired() && !Trunk.isTrunk(requests)
-                    ? new LoginAdapter(logins, requests, responses)
+                    ? new LoginAdapter(logins, requests, responses, requests.sourceIdentity())
                     : null;
             state = login == null ? State.ADMITTED : State.LOGGING_IN;
         }

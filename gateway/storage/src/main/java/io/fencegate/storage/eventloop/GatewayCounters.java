@@ -209,8 +209,8 @@ public final class GatewayCounters implements CheckpointCounters, EventLoopCount
     }
 
     /** Logs a login that has failed for good. Any thread may call it. */
-    public void logLoginFailed(final Verdict verdict, final Principal claimed) {
-        refusalLog.audit().onLoginRefused(System.currentTimeMillis(), verdict.name(), claimed, "gateway");
+    public void logLoginFailed(final Verdict verdict, final Principal claimed, final String address) {
+        refusalLog.audit().onLoginRefused(System.currentTimeMillis(), verdict.name(), claimed, address, "gateway");
     }
 
     /** Any thread may call it. */

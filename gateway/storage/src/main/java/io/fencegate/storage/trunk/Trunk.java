@@ -88,6 +88,10 @@ public final class Trunk extends FrameReader {
         turns = new SendTurns(() -> publisher.room() > 0);
     }
 
+    String address() {
+        return requests.sourceIdentity();
+    }
+
     /** Returns whether a new client's requests are those of a trunk. */
     public static boolean isTrunk(final Image requests) {
         return requests.initialTermId() == TrunkProtocol.INITIAL_TERM_ID;

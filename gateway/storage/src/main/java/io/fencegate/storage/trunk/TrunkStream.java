@@ -60,6 +60,11 @@ public final class TrunkStream {
         return session;
     }
 
+    /** Returns the address from which the trunk comes. Only that proxy knows the client's. */
+    public String proxyAddress() {
+        return trunk.address();
+    }
+
     /** Sets what runs when a request arrives or the stream closes. */
     public void onChange(final Runnable action) {
         onChange = action;

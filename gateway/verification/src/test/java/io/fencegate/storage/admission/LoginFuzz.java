@@ -33,13 +33,13 @@ public final class LoginFuzz {
     /** Called by Jazzer. @param bytes any message */
     public static void fuzzerTestOneInput(final byte[] bytes) {
         final UnsafeBuffer message = new UnsafeBuffer(bytes);
-        final LoginAdapter stranger = new LoginAdapter(LOGINS, null, null);
+        final LoginAdapter stranger = new LoginAdapter(LOGINS, null, null, "");
         final long refusals = refusals(stranger, message, bytes.length);
         final boolean isChallenged = stranger.isChallenged();
         if (refusals != (isChallenged ? 0 : 1)) {
             throw new AssertionError("refusals=" + refusals + " isChallenged=" + isChallenged);
         }
-        final LoginAdapter challenged = new LoginAdapter(LOGINS, null, null);
+        final LoginAdapter challenged = new LoginAdapter(LOGINS, null, null, "");
         final UnsafeBuffer login = new UnsafeBuffer(new byte[64]);
         if (refusals(challenged, login, encodeLogin(login)) != 0) {
             throw new AssertionError("a login that is right is refused");

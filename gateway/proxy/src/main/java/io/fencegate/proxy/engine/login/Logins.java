@@ -146,7 +146,7 @@ public final class Logins implements AutoCloseable {
         try {
             login = Login.of(principal, secret);
         } catch (final IllegalArgumentException invalid) {
-            result.onFailure(InvalidLogins.refuse());
+            result.onFailure(wrongCredentials());
             return null;
         }
         if (accounts.size() - sessionCount() >= PENDING_MAX) {

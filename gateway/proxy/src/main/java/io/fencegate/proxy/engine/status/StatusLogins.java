@@ -5,7 +5,6 @@ import io.fencegate.client.link.HostSource;
 import io.fencegate.client.login.Login;
 import io.fencegate.proxy.backend.Failure;
 import io.fencegate.proxy.engine.call.Failures;
-import io.fencegate.proxy.engine.login.InvalidLogins;
 import io.fencegate.proxy.engine.login.LoginProbe;
 import io.fencegate.proxy.engine.login.LoginProbes;
 import io.fencegate.proxy.engine.login.LoginWorkers;
@@ -43,7 +42,7 @@ final class StatusLogins implements AutoCloseable {
         try {
             login = Login.of(principal, secret);
         } catch (final IllegalArgumentException invalid) {
-            return CompletableFuture.completedFuture(InvalidLogins.refuse());
+            return CompletableFuture.completedFuture(Logins.wrongCredentials());
         }
         pending.removeIf(CompletableFuture::isDone);
         if (pending.size() >= PENDING_MAX) {
