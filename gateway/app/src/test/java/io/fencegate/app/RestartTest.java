@@ -194,7 +194,8 @@ class RestartTest {
             assertEquals(
                     0,
                     InProcess.run("keygen", "--retire", first, file.toString()).exitCode());
-            up.awaitErr("reloaded its seal keys: fingerprints=" + second + System.lineSeparator());
+            up.awaitErr("reloaded its seal keys: added= retired=" + first + " fingerprints=" + second
+                    + System.lineSeparator());
             final InProcess stale = call("one\n", "write", "orders", "--ticket", ticket);
             assertTrue(stale.exitCode() == 1 && stale.err().contains("BAD_SEAL"), stale.err());
             final InProcess retired = call("", "sequencer", "keys", "retire", first, "--json");

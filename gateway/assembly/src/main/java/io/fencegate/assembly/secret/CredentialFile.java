@@ -13,9 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -104,16 +106,34 @@ final class CredentialFile implements Credentials {
     }
 
     private static String changedNames(final CredentialBook before, final CredentialBook after) {
-        final Set<String> linesBefore = before.format().lines().collect(Collectors.toSet());
-        final Stream<String> addedOrChanged = after.format()
-                .lines()
-                .filter(line -> !linesBefore.contains(line))
-                .map(line -> line.substring(0, line.indexOf(':')))
-                .map(name -> (before.names().contains(name) ? "changed " : "added ") + name);
+        final Stream<String> addedOrChanged = after.names().stream()
+                .flatMap(name -> before.names().contains(name)
+                        ? changesOf(new Principal(name), before, after).stream()
+                        : Stream.of("added " + name));
         final Stream<String> removed = before.names().stream()
                 .filter(name -> !after.names().contains(name))
                 .map(name -> "removed " + name);
         return Stream.concat(addedOrChanged, removed).collect(Collectors.joining(", "));
+    }
+
+    private static List<String> changesOf(
+            final Principal principal, final CredentialBook before, final CredentialBook after) {
+        final List<String> changes = new ArrayList<>();
+        if (hasOtherSecret(principal, after, before)) {
+            changes.add("added a secret of " + principal.name());
+        }
+        if (hasOtherSecret(principal, before, after)) {
+            changes.add("retired a secret of " + principal.name());
+        }
+        if (!before.prefix(principal).text().equals(after.prefix(principal).text())) {
+            changes.add("changed the prefix of " + principal.name());
+        }
+        return changes;
+    }
+
+    private static boolean hasOtherSecret(
+            final Principal principal, final CredentialBook book, final CredentialBook other) {
+        return LongStream.of(book.verifier(principal).secretIds()).anyMatch(id -> !other.accepts(principal, id));
     }
 
     private CredentialBook read() {

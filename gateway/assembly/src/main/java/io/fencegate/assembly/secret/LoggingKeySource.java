@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 public final class LoggingKeySource implements SealKey.Source {
     private final SealKey.Source file;
     private final AssemblyListener listener;
-    private String keysLast;
+    private List<String> keysLast;
     private String failureLast = "";
 
     /** Wraps {@code file}, and reports to {@code listener}. */
@@ -29,7 +29,7 @@ public final class LoggingKeySource implements SealKey.Source {
             final List<SealKey> keys = file.read();
             onRead(keys.stream()
                     .map(key -> String.format("%016x", key.fingerprint()))
-                    .collect(Collectors.joining(",")));
+                    .toList());
             return keys;
         } catch (final RuntimeException failure) {
             if (keysLast != null && !failureLast.equals(failure.getMessage())) {
@@ -41,11 +41,19 @@ public final class LoggingKeySource implements SealKey.Source {
         }
     }
 
-    private void onRead(final String keys) {
+    private void onRead(final List<String> keys) {
         if (keysLast != null && !keysLast.equals(keys)) {
-            listener.onBackgroundEvent(Event.notice("the gateway reloaded its seal keys: fingerprints={}", keys));
+            listener.onBackgroundEvent(Event.notice(
+                    "the gateway reloaded its seal keys: added={} retired={} fingerprints={}",
+                    without(keys, keysLast),
+                    without(keysLast, keys),
+                    String.join(",", keys)));
         }
         keysLast = keys;
         failureLast = "";
+    }
+
+    private static String without(final List<String> keys, final List<String> others) {
+        return keys.stream().filter(key -> !others.contains(key)).collect(Collectors.joining(","));
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.assembly.report.RecordingListener;
+import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginVerifier;
@@ -57,6 +58,25 @@ class CredentialFileTest {
         assertSaid(file, "the sequencer reloaded its credentials: principals=1");
         assertTrue(listener.messages().getFirst().endsWith("subject=sequencer: removed alice"));
         assertEquals(List.of("root"), List.copyOf(file.book().names()));
+    }
+
+    @Test
+    void eachChangeOfAPrincipalHasItsOwnAuditLine() throws IOException {
+        final Principal alice = new Principal("alice");
+        final CredentialBook first = book("alice", "root");
+        final LoginVerifier both = first.verifier(alice).rotatingTo(new byte[] {1});
+        final Path path = directory.resolve("nodes");
+        PrivateFile.create(path, first.format());
+        final CredentialFile file = new CredentialFile("gateway", path, Principal.ANONYMOUS, listener);
+
+        PrivateFile.replace(path, first.with(alice, both).format());
+        assertSaid(file, "subject=gateway: added a secret of alice\n");
+        PrivateFile.replace(path, first.with(alice, both.newest()).format());
+        assertSaid(file, "subject=gateway: retired a secret of alice\n");
+        PrivateFile.replace(path, first.format());
+        assertSaid(file, "subject=gateway: added a secret of alice, retired a secret of alice\n");
+        PrivateFile.replace(path, first.limited(alice, new NamePrefix("a/")).format());
+        assertSaid(file, "subject=gateway: changed the prefix of alice\n");
     }
 
     @Test

@@ -163,6 +163,15 @@ class SealKeyFileTest {
         assertTrue(lines.get(0).contains("keeps the current ones: no such key file"), lines.get(0));
         assertTrue(
                 lines.get(1).endsWith(String.format(",%016x", SealKey.parse(TWO).fingerprint())), lines.get(1));
+
+        final String one = String.format("%016x", SealKey.parse(ONE).fingerprint());
+        final String two = String.format("%016x", SealKey.parse(TWO).fingerprint());
+        assertTrue(lines.get(1).contains(" added=" + two + " retired= "), lines.get(1));
+        file.retire(SealKey.parse(ONE).fingerprint());
+        told.read();
+        assertEquals(
+                "the gateway reloaded its seal keys: added= retired=" + one + " fingerprints=" + two,
+                listener.messages().getLast());
     }
 
     private SealKeyFile write(final String text) throws IOException {
