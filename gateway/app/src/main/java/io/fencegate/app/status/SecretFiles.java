@@ -51,7 +51,9 @@ final class SecretFiles {
     List<String> notes() {
         return hostsByFingerprint.keySet().stream()
                 .filter(fingerprint -> !differ() && !lacking(fingerprint).isEmpty())
-                .map(this::describe)
+                .map(fingerprint -> describe(fingerprint)
+                        + ", which only this command's file has; if that file is the newer one, copy it to every host,"
+                        + " and otherwise replace it with a host's")
                 .toList();
     }
 

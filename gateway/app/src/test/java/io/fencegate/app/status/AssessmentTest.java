@@ -134,7 +134,10 @@ class AssessmentTest {
         final Assessment nowhere = new Assessment(servers, Optional.of(current));
         assertEquals(Assessment.State.HEALTHY, nowhere.state(), "the command's copy may be the outdated one");
         assertEquals(
-                List.of("the secret file of a:0 and b:1 and c:2 lacks the login of billing and shop"), nowhere.notes());
+                List.of(
+                        "the secret file of a:0 and b:1 and c:2 lacks the login of billing and shop, which only this"
+                                + " command's file has; if that file is the newer one, copy it to every host, and otherwise replace it with a host's"),
+                nowhere.notes());
 
         servers.stream().filter(server -> server.node() != 1).forEach(server -> report(server, current));
         final Assessment partly = new Assessment(servers, Optional.of("# a copy\n" + current));
