@@ -96,6 +96,32 @@ class SendersTest implements IndexListener {
     }
 
     @Test
+    void sendersOutliveRetentionInABackupAndInItsRestore() throws IOException {
+        resources.get(1).keep();
+        resources.get(1).write(1, 1).reopen().write(3, 1);
+        resources.get(2).reopen();
+        nextSegment();
+        resources.get(2).write(1, 1).reopen().write(1, 1);
+        retain(Long.MAX_VALUE);
+        assertThrows(JournalTrimmedException.class, () -> AcceptedWrites.readAll(directory, write -> {}));
+        final Path backups = root.resolve("backups");
+        JournalBackup.run(directory, backups, _ -> {});
+        assertStored(List.of(backups));
+        close();
+
+        directory = root.resolve("restored");
+        JournalRestore.prepare(backups, JournalFixture.config(directory)).run(new Floor(100), _ -> {});
+        assertStored(List.of(directory));
+
+        journal = JournalFixture.open(directory);
+        tokenLast = 100;
+        resources.get(0).raise();
+        nextSegment();
+        retain(Long.MAX_VALUE);
+        assertStored(List.of(directory));
+    }
+
+    @Test
     void sendersOfWritesThatAreGoneTakeNoSpace() {
         final List<Long> lengths = new ArrayList<>();
         for (int round = 0; round < 5; round++) {
