@@ -1,6 +1,5 @@
 package io.fencegate.client.connection;
 
-import io.fencegate.client.connection.engine.loop.ClientLoop;
 import io.fencegate.client.connection.engine.read.FeedTask;
 import io.fencegate.client.log.FeedBookmark;
 import io.fencegate.client.log.FeedPage;
@@ -26,8 +25,8 @@ public final class Feed implements AutoCloseable {
     private final FeedTask task;
     private final FeedBookmark start;
 
-    Feed(final ClientLoop loop, final String prefix, final FeedBookmark from) {
-        task = new FeedTask(loop, prefix, from);
+    Feed(final FeedTask task) {
+        this.task = task;
         try {
             start = task.start();
         } catch (final RuntimeException | Error failure) {

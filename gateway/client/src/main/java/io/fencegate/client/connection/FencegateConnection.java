@@ -426,7 +426,7 @@ public final class FencegateConnection implements AutoCloseable {
      *     interrupted
      */
     public Feed feed(final String prefix, final FeedBookmark from) {
-        return new Feed(loop, prefix, Objects.requireNonNull(from, "from"));
+        return new Feed(reads.newFeed(prefix, Objects.requireNonNull(from, "from")));
     }
 
     /**

@@ -20,16 +20,16 @@ public final class FeedTask implements Task {
     private static final long PARK_MAX_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final ClientLoop loop;
+    private final SharedReads owner;
     private final PendingFeed feed;
     private Thread waiter;
     private boolean isAttached;
     private boolean isClosed;
-    private boolean hasResponse;
     private boolean hasReportedCatchUp;
 
-    /** Throws {@link IllegalArgumentException} if the prefix is invalid or not the bookmark's. */
-    public FeedTask(final ClientLoop loop, final String prefix, final FeedBookmark from) {
+    FeedTask(final ClientLoop loop, final SharedReads owner, final String prefix, final FeedBookmark from) {
         this.loop = loop;
+        this.owner = owner;
         feed = new PendingFeed(prefix, from, Integer.MAX_VALUE);
     }
 
@@ -104,7 +104,7 @@ public final class FeedTask implements Task {
     }
 
     private void onResponse() {
-        hasResponse = true;
+        owner.onRecords();
         LockSupport.unpark(waiter);
     }
 
@@ -113,10 +113,9 @@ public final class FeedTask implements Task {
         if (!isAttached && !isDone() && loop.hasClient()) {
             feed.attach(loop.client().fetchLinks(), this::onResponse);
             isAttached = true;
+            owner.onFeedAttached();
         }
-        final boolean hadResponse = hasResponse;
-        hasResponse = false;
-        return hadResponse;
+        return false;
     }
 
     @Override
@@ -132,13 +131,20 @@ public final class FeedTask implements Task {
     @Override
     public void onClosing() {
         isClosed = true;
-        feed.detach();
+        detach();
         LockSupport.unpark(waiter);
     }
 
     @Override
     public void onClientGone(final LossReason reason) {
-        isAttached = false;
+        detach();
+    }
+
+    private void detach() {
+        if (isAttached) {
+            isAttached = false;
+            owner.onFeedDetached();
+        }
         feed.detach();
     }
 }

@@ -12,6 +12,7 @@ import io.fencegate.client.fetch.PendingList;
 import io.fencegate.client.fetch.ReadStart;
 import io.fencegate.client.fetch.ReturnedOffsets;
 import io.fencegate.client.log.Bookmark;
+import io.fencegate.client.log.FeedBookmark;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.reader.FetchCursor;
@@ -31,6 +32,7 @@ public final class SharedReads implements Task {
     private final List<Listing> listings = new ArrayList<>();
     private final ReturnedOffsets returned = new ReturnedOffsets();
     private final ClientLoop loop;
+    private int prefixFeeds;
     private boolean isDetached;
     private boolean hasProgress;
     private boolean isSignalled;
@@ -54,6 +56,11 @@ public final class SharedReads implements Task {
             }
         });
         return feed;
+    }
+
+    /** Throws {@link IllegalArgumentException} if the prefix is invalid or not the bookmark's. */
+    public FeedTask newFeed(final String prefix, final FeedBookmark from) {
+        return new FeedTask(loop, this, prefix, from);
     }
 
     /** Returns how long the network may delay a read. */
@@ -129,6 +136,15 @@ public final class SharedReads implements Task {
         feeds.remove(feed);
     }
 
+    /** The feed of a prefix uses the current client, so its responses can wake the loop like those of a follow. */
+    void onFeedAttached() {
+        prefixFeeds++;
+    }
+
+    void onFeedDetached() {
+        prefixFeeds--;
+    }
+
     /** Receives responses and sends the fetches that are due. */
     void poll() {
         if (!isDetached && !loop.isDamaged() && !loop.isClosed()) {
@@ -163,7 +179,7 @@ public final class SharedReads implements Task {
             }
         }
         final FetchLinks links =
-                isDetached || feeds.isEmpty() ? null : loop.client().fetchLinks();
+                isDetached || feeds.isEmpty() && prefixFeeds == 0 ? null : loop.client().fetchLinks();
         isSignalled = links != null && links.isSignalled();
         loop.idle().setSignal(isSignalled ? links.signal() : null);
         final boolean hadProgress = hasProgress;
