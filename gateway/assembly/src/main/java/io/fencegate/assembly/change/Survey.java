@@ -32,25 +32,21 @@ record Survey(Map<String, HostState> states, HostList current) {
 
     /** Asks some hosts, and then all that those name. */
     static Survey of(final ControlClient client, final List<String> known) {
-        final Map<String, HostState> states = new LinkedHashMap<>();
-        final Set<String> asked = new LinkedHashSet<>();
-        List<String> next = known;
-        while (!next.isEmpty()) {
-            asked.addAll(next);
-            states.putAll(client.statesOf(next));
-            next = states.values().stream()
-                    .flatMap(state -> Stream.concat(Stream.of(state.list()), state.plans().stream()))
-                    .flatMap(list -> list.members().stream())
-                    .filter(host -> !asked.contains(host))
-                    .toList();
+        final Map<String, HostState> states = new LinkedHashMap<>(client.statesOf(known));
+        final Set<String> asked = new LinkedHashSet<>(known);
+        // A new JVM on a busy machine can spend the whole time limit on its own part of the first handshakes.
+        states.putAll(client.statesOf(silentOf(known, states)));
+        askNamed(client, states, asked);
+        if (states.values().stream().noneMatch(HostState::hasCluster)) {
+            // Without the short limit, each host either responds or explains why it does not.
+            silentOf(known, states).forEach(host -> states.put(host, client.stateOf(host)));
+            askNamed(client, states, asked);
         }
         final List<HostList> lists = states.values().stream()
                 .filter(HostState::hasCluster)
                 .map(HostState::list)
                 .toList();
         if (lists.isEmpty()) {
-            // The first host that has not responded explains why.
-            known.stream().filter(host -> !states.containsKey(host)).forEach(client::stateOf);
             throw new AssemblyException(
                     FailureKind.INVALID,
                     "none of these hosts belongs to a cluster: hosts=" + String.join(",", asked)
@@ -71,6 +67,24 @@ record Survey(Map<String, HostState> states, HostList current) {
         return new Survey(
                 states,
                 lists.stream().max(Comparator.comparingLong(HostList::order)).orElseThrow());
+    }
+
+    private static List<String> silentOf(final List<String> hosts, final Map<String, HostState> states) {
+        return hosts.stream().filter(host -> !states.containsKey(host)).toList();
+    }
+
+    /** Adds the states of the hosts that the states name, until all have been asked. */
+    private static void askNamed(
+            final ControlClient client, final Map<String, HostState> states, final Set<String> asked) {
+        final List<String> next = states.values().stream()
+                .flatMap(state -> Stream.concat(Stream.of(state.list()), state.plans().stream()))
+                .flatMap(list -> list.members().stream())
+                .filter(host -> !asked.contains(host))
+                .toList();
+        if (asked.addAll(next)) {
+            states.putAll(client.statesOf(next));
+            askNamed(client, states, asked);
+        }
     }
 
     /** Waits until hosts are ready and have a list. One that has to copy the journal may take long. */

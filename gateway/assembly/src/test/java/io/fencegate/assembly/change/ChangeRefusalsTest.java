@@ -23,6 +23,8 @@ import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.transport.link.Sealing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the commands make of hosts' states. The hosts here report a fixed state, and refuse every step. */
 final class ChangeRefusalsTest {
@@ -152,6 +155,23 @@ final class ChangeRefusalsTest {
         assertFalse(failure.getMessage().contains("restore"), failure::getMessage);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aClusterThatMissesTheFirstQuestionsIsFound(final int missed) {
+        startLate(0, hosts(0), missed);
+        startEmpty(1, ProxyState.NONE);
+
+        assertFails(HAS_BEGUN, () -> resize(hosts(1)));
+    }
+
+    @Test
+    void aHostThatMissesTheFirstQuestionIsNotTakenToBeDown() {
+        startReady(0, hosts(0, 1, 2), ProxyState.NONE);
+        startLate(1, hosts(0, 1, 2), 1);
+
+        assertEquals(hosts(0, 1), Survey.of(client, hosts(0, 1, 2)).ready());
+    }
+
     private void resize(final List<String> target) {
         new Resize(client, step -> {}).run(target, hosts(0));
     }
@@ -164,6 +184,18 @@ final class ChangeRefusalsTest {
 
     private void startReady(final int host, final List<String> members, final ProxyState proxy) {
         start(host, state(Status.READY, HostList.initial(CLUSTER, members), 0, List.of(), proxy));
+    }
+
+    private void startLate(final int host, final List<String> members, final int missed) {
+        final HostState state =
+                state(Status.READY, HostList.initial(CLUSTER, members), 0, List.of(), ProxyState.NONE);
+        final AtomicInteger questions = new AtomicInteger();
+        start(host, () -> {
+            if (questions.incrementAndGet() <= missed) {
+                throw new AssemblyException(FailureKind.UNREACHABLE, "is late");
+            }
+            return state;
+        });
     }
 
     private void startEmpty(final int host, final ProxyState proxy) {
@@ -191,12 +223,16 @@ final class ChangeRefusalsTest {
     }
 
     private void start(final int host, final HostState state) {
+        start(host, () -> state);
+    }
+
+    private void start(final int host, final Supplier<HostState> state) {
         servers.add(new ControlServer(
                 "127.0.0.1",
                 port + host * PORTS_APART,
                 () -> KEYS,
                 StoredSealing.fixed(KEYS, Sealing.State.SEALED),
-                (request, message) -> respond(request, state),
+                (request, message) -> respond(request, state.get()),
                 () -> new byte[0],
                 new RecordingListener()));
     }
