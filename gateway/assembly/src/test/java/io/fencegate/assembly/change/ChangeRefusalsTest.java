@@ -187,8 +187,7 @@ final class ChangeRefusalsTest {
     }
 
     private void startLate(final int host, final List<String> members, final int missed) {
-        final HostState state =
-                state(Status.READY, HostList.initial(CLUSTER, members), 0, List.of(), ProxyState.NONE);
+        final HostState state = state(Status.READY, HostList.initial(CLUSTER, members), 0, List.of(), ProxyState.NONE);
         final AtomicInteger questions = new AtomicInteger();
         start(host, () -> {
             if (questions.incrementAndGet() <= missed) {

@@ -178,8 +178,9 @@ public final class SharedReads implements Task {
                 listings.remove(i).pages.detach();
             }
         }
-        final FetchLinks links =
-                isDetached || feeds.isEmpty() && prefixFeeds == 0 ? null : loop.client().fetchLinks();
+        final FetchLinks links = isDetached || feeds.isEmpty() && prefixFeeds == 0
+                ? null
+                : loop.client().fetchLinks();
         isSignalled = links != null && links.isSignalled();
         loop.idle().setSignal(isSignalled ? links.signal() : null);
         final boolean hadProgress = hasProgress;
