@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
@@ -57,7 +58,7 @@ public final class FeedBenchmark implements Benchmark {
             final FencegateServer server = testbed.startServer(Testbed.DEFAULT_PROFILE, isSynced);
             final FencegateClient client = testbed.client(server, Transport.IPC);
             final String topology = "one host, IPC, durability=" + (isSynced ? "disk" : "process");
-            return measure(run, topology, client, testbed.connect(server, Transport.IPC));
+            return measure(run, topology, client, () -> testbed.connect(server, Transport.IPC));
         }
     }
 
@@ -70,15 +71,16 @@ public final class FeedBenchmark implements Benchmark {
                     new FencegateHosts(testbed, Build.own(testbed.installation()), tls, memory, launch);
             final String url = hosts.udpUrl() + "&timeout=60s";
             final FencegateClient client = testbed.add(FencegateClient.connect(url));
-            return measure(run, "three hosts, UDP", client, testbed.add(FencegateConnection.connect(url)));
+            return measure(run, "three hosts, UDP", client, () -> testbed.add(FencegateConnection.connect(url)));
         }
     }
 
     private static List<Measure> measure(
-            final Run run, final String topology, final FencegateClient client, final FencegateConnection gate)
+            final Run run, final String topology, final FencegateClient client, final Callable<FencegateConnection> connector)
             throws Exception {
         // Without a reader, the gateway would put off the indexing of the baseline's writes until after its block.
-        gate.follow("idle", Offsets.NEXT, _ -> {});
+        connector.call().follow("idle", Offsets.NEXT, _ -> {});
+        final FencegateConnection gate = connector.call();
         try (WriteStream writer = WriteStream.leased(client, PREFIX + "written", RECORD_LENGTH)) {
             final Blocks blocks = new Blocks(run, writer, gate);
             final Paired<Result> pairs = run.rounds(run.byEffort(0, 10, 20), run.byEffort(1, 10, 20))

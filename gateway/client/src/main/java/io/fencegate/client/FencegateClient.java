@@ -47,6 +47,7 @@ import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.core.login.LoginPlace;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -479,12 +480,12 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     /**
-     * {@return whether the client is repeating a login that a server no longer accepts} Internal.
+     * {@return whether the client is repeating a login that the gateway no longer accepts} Internal.
      *
      * @hidden
      */
-    public boolean isLoginRefused() {
-        return config.login().secrets().isRefused();
+    public boolean isGatewayLoginRefused() {
+        return config.login().secrets().isRefused(LoginPlace.GATEWAY, System.nanoTime());
     }
 
     /**

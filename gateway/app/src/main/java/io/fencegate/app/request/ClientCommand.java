@@ -30,6 +30,7 @@ import io.fencegate.core.grant.Issuer;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.TicketException;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.core.login.LoginPlace;
 import io.fencegate.transport.link.Sealing;
 import java.nio.file.AccessMode;
 import java.nio.file.Path;
@@ -330,7 +331,7 @@ public abstract class ClientCommand extends PrintingCommand {
 
     /** Returns whether the client is repeating a login that a server no longer accepts. */
     protected final boolean isLoginRefused() {
-        return login != null && login.secrets().isRefused();
+        return login != null && login.secrets().isRefused(LoginPlace.GATEWAY, System.nanoTime());
     }
 
     /** A command may connect twice, and a pipe can be read only once. */

@@ -95,7 +95,8 @@ record Explanation(String problem, String advice) {
             case WRONG_CREDENTIALS ->
                 new Explanation(
                         "Authentication with the gateway failed",
-                        "Check the name and secret, and that the gateway's credentials file has them.");
+                        "Check the name and secret, and that the gateway's credentials file has them. A gateway without"
+                                + " that file cannot sign the login, and needs signature=optional.");
             case NOT_ALLOWED ->
                 new Explanation(
                         "The principal has no right to use this resource in this way",

@@ -30,9 +30,16 @@ public final class ResponseSignal implements WakeSignal, AutoCloseable {
     /** Null unless a UDP connection is attached. */
     private LocalDriver driver;
 
-    /** Attaches the one IPC connection. Returns false if its responses cannot wake the thread. */
+    /** Whether an IPC connection is attached. The doorbell has only one address. */
+    private boolean isListening;
+
+    /** Attaches an IPC connection. Returns false if its responses cannot wake the thread, as beside another one. */
     public boolean tryAttachIpc(final DoorbellAddress address) {
-        return tryOpen() && doorbell.listen(address);
+        if (isListening) {
+            return false;
+        }
+        isListening = tryOpen() && doorbell.listen(address);
+        return isListening;
     }
 
     /** Attaches a UDP connection, by the Aeron session of its responses. Returns false if they cannot wake the thread. */
@@ -90,6 +97,7 @@ public final class ResponseSignal implements WakeSignal, AutoCloseable {
         }
         final Integer sessionId = sessions.remove(connection);
         if (sessionId == null) {
+            isListening = false;
             doorbell.stopListening();
             return;
         }

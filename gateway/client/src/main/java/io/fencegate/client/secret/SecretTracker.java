@@ -19,6 +19,9 @@ public final class SecretTracker {
     /** How long refusals count as an outage. It is twice the default TTL. */
     static final long GRACE_NS = TimeUnit.SECONDS.toNanos(60);
 
+    /** Refused logins are repeated more often than this, so a server that has not refused one for as long is down. */
+    static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);
+
     /** Has an entry for each kind of server that has accepted a login. */
     private final Map<LoginPlace, Refusals> refusals = new EnumMap<>(LoginPlace.class);
 
@@ -97,9 +100,10 @@ public final class SecretTracker {
         return source != null && sinceLogin != null && sinceLogin.extendTo(nowNs) < GRACE_NS;
     }
 
-    /** Returns whether a kind of server has refused the login since it last accepted it. */
-    public synchronized boolean isRefused() {
-        return refusals.values().stream().anyMatch(sinceLogin -> sinceLogin.hasStarted);
+    /** Returns whether a kind of server has lately refused the login, and not accepted it since. */
+    public synchronized boolean isRefused(final LoginPlace serverKind, final long nowNs) {
+        final Refusals sinceLogin = refusals.get(serverKind);
+        return sinceLogin != null && sinceLogin.hasStarted && nowNs - sinceLogin.lastNs < RECENT_NS;
     }
 
     /** Records that the client has refused a gateway that did not sign the login. */

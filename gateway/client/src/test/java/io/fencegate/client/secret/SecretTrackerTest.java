@@ -64,6 +64,16 @@ class SecretTrackerTest {
     }
 
     @Test
+    void onlyARecentRefusalByTheSameKindOfServerExplainsItsSilence() {
+        secrets.onAccepted(secrets.next(), SEQUENCER);
+        secrets.toleratesRefusal(SEQUENCER, 0);
+
+        assertFalse(secrets.isRefused(GATEWAY, 0));
+        assertTrue(secrets.isRefused(SEQUENCER, SecretTracker.RECENT_NS - 1));
+        assertFalse(secrets.isRefused(SEQUENCER, SecretTracker.RECENT_NS));
+    }
+
+    @Test
     void aMissingFileChangesNothing() throws IOException {
         Files.delete(file);
         assertEquals(OLD, refuseNext());

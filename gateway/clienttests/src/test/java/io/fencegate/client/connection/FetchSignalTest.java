@@ -2,6 +2,7 @@ package io.fencegate.client.connection;
 
 import static io.fencegate.client.connection.Background.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.MediaDriver;
@@ -13,6 +14,7 @@ import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
 import io.fencegate.testsupport.Await;
+import io.fencegate.transport.wakeup.DoorbellAddress;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,6 +39,17 @@ class FetchSignalTest {
             assertEquals(2, doorbellFiles(driver).size());
         }
         assertEquals(List.of(), doorbellFiles(driver));
+    }
+
+    @Test
+    void aFeedAndAFollowDoNotBothRelyOnOneDoorbell(final EmbeddedFencegate kit) {
+        final String driver = kit.clientConfig().aeronDirectoryName();
+        try (ResponseSignal signal = new ResponseSignal()) {
+            assertTrue(signal.tryAttachIpc(DoorbellAddress.ofReader(driver, 1)));
+            assertFalse(signal.tryAttachIpc(DoorbellAddress.ofReader(driver, 2)));
+            signal.detach(this);
+            assertTrue(signal.tryAttachIpc(DoorbellAddress.ofReader(driver, 2)));
+        }
     }
 
     @Test

@@ -64,8 +64,10 @@ public final class ClusterInternals {
     private static final VarHandle SESSION_INFO =
             MEMBERS.field("io.aeron.cluster.ClusterSession", "sessionInfo", String.class);
 
-    /** Matches only at the end of a session's description, whose start the client chooses. */
-    private static final Pattern SOURCE = Pattern.compile("sourceIdentity=(\\S+) sessionId=-?\\d+\\z");
+    private static final String SOURCE_KEY = "sourceIdentity=";
+
+    /** The end of a session's description, whose start the client chooses. */
+    private static final Pattern SOURCE = Pattern.compile(SOURCE_KEY + "(\\S+) sessionId=-?\\d+");
 
     private static final String INGRESS_ADAPTER = "io.aeron.cluster.IngressAdapter";
     private static final VarHandle INGRESS = MEMBERS.field(AGENT, "ingressAdapter", Object.class);
@@ -195,8 +197,9 @@ public final class ClusterInternals {
 
     /** Returns where a session's connect request came from, which Aeron does not pass to an authenticator; or empty. */
     public static String addressOf(final SessionProxy session) {
-        final Matcher source = SOURCE.matcher((String) SESSION_INFO.get((Object) PROXIED_SESSION.get(session)));
-        return source.find() ? source.group(1) : "";
+        final String info = (String) SESSION_INFO.get((Object) PROXIED_SESSION.get(session));
+        final Matcher source = SOURCE.matcher(info.substring(Math.max(0, info.lastIndexOf(SOURCE_KEY))));
+        return source.matches() ? source.group(1) : "";
     }
 
     ControlledFragmentAssembler udpIngress() {

@@ -245,7 +245,7 @@ public final class ClientLoop {
     /** Returns whether a server is missing because of the login, and not because it is silent. */
     public boolean isLoginRefused(final Server server) {
         return locked(() -> server == Server.GATEWAY && hasClient() && !lacksProxy()
-                ? client.isLoginRefused()
+                ? client.isGatewayLoginRefused()
                 : connectFailure() instanceof LoginRefusedException);
     }
 
@@ -398,8 +398,8 @@ public final class ClientLoop {
     public NotReachableException refusedLogin(final Server server, final String resource) {
         final FencegateException cause = connectFailure();
         return new NotReachableException(
-                "The login has failed, and is being retried: server=" + server + " resource=" + resource + ". "
-                        + (cause == null ? "Check the name and secret." : cause.getMessage()),
+                "The login has failed, and is being retried: server=" + server + " resource=" + resource
+                        + (cause == null ? ". Check the name and secret." : ""),
                 cause);
     }
 
