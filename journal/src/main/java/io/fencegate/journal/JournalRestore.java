@@ -59,7 +59,7 @@ public final class JournalRestore {
                                         ? "there is only an interrupted backup"
                                         : "there is no backup; name the target of fencegate backup, or one backup in it"
                                                 + " (for a plain copy of a journal, see \"Move a gateway\" in"
- + " docs/reference/role-procedures.md)",
+                                                + " docs/reference/role-procedures.md)",
                                 source));
         final JournalRestore restore = new JournalRestore(backup, Manifest.read(backup), target);
         for (final Map.Entry<String, Manifest.Content> file :

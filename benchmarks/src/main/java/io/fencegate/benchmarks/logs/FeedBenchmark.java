@@ -76,7 +76,10 @@ public final class FeedBenchmark implements Benchmark {
     }
 
     private static List<Measure> measure(
-            final Run run, final String topology, final FencegateClient client, final Callable<FencegateConnection> connector)
+            final Run run,
+            final String topology,
+            final FencegateClient client,
+            final Callable<FencegateConnection> connector)
             throws Exception {
         // Without a reader, the gateway would put off the indexing of the baseline's writes until after its block.
         connector.call().follow("idle", Offsets.NEXT, _ -> {});
