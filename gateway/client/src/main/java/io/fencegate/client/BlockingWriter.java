@@ -208,8 +208,15 @@ final class BlockingWriter {
         }
     }
 
+    /** A poll follows soon, so the write may wait for it, and share a frame with the next ones. */
     private boolean tryOffer(final DirectBuffer payload) {
-        return writer.offer(gateway.portForOffer(writer), payload, 0, payload.capacity()) > 0;
+        final SessionPort port = gateway.portForOffer(writer);
+        gateway.allowDelay(true);
+        try {
+            return writer.offer(port, payload, 0, payload.capacity()) > 0;
+        } finally {
+            gateway.allowDelay(false);
+        }
     }
 
     private void offer(final DirectBuffer buffer, final int offset, final int length, final Request request) {
