@@ -2,6 +2,7 @@ package io.fencegate.benchmarks.peers.server;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
+import io.aeron.Publication;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
@@ -10,12 +11,10 @@ import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
 
 /**
- * The baseline of a cluster, which sends each message back. It drops a response that the transport refuses several
- * times, and the client notices that. Service thread.
+ * The baseline of a cluster, which sends each message back. It waits for a client that reads slowly, and drops the
+ * responses of one that has gone. Service thread.
  */
 public class EchoService implements ClusteredService {
-    private static final int TRIES = 10;
-
     private Cluster cluster;
 
     @Override
@@ -41,8 +40,11 @@ public class EchoService implements ClusteredService {
             final int offset,
             final int length,
             final Header header) {
-        for (int i = 0; i < TRIES && session.offer(buffer, offset, length) < 0; i++) {
+        cluster.idleStrategy().reset();
+        long result = session.offer(buffer, offset, length);
+        while (result == Publication.BACK_PRESSURED || result == Publication.ADMIN_ACTION) {
             cluster.idleStrategy().idle();
+            result = session.offer(buffer, offset, length);
         }
     }
 
