@@ -28,6 +28,9 @@ final class CommitWindow {
     /** After this long under load, the backlog is drained so that an unloaded commit can be timed again. */
     static final long PROBE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
+    /** How long the fastest commit is remembered, because a disk may become slower. */
+    static final long FASTEST_MEMORY_NS = TimeUnit.SECONDS.toNanos(10);
+
     /** Beyond this many duty cycles with pending writes, later writes join the newest one. */
     private static final int CYCLES_MAX = 1024;
 
@@ -42,6 +45,11 @@ final class CommitWindow {
     private long commitNs;
 
     private long commitTimedNs;
+
+    /** Bulk writes that saturate the CPUs also slow an unloaded commit. A quiet client does not pay for more than twice this. */
+    private long fastestNs;
+
+    private long fastestTimedNs;
 
     /** The bytes that become durable in {@link #commitNs}. */
     private long commitLength;
@@ -77,7 +85,7 @@ final class CommitWindow {
             return false;
         }
         final long limit = isShared
-                ? SHARED_COMMITS * commitLength
+                ? SHARED_COMMITS * commitLength * Math.min(commitNs, 2 * fastestNs) / commitNs
                 : Math.max(UNSHARED_LENGTH_MIN, UNSHARED_COMMITS * commitLength);
         return backlog < Math.min(limit, LENGTH_MAX);
     }
@@ -117,7 +125,7 @@ final class CommitWindow {
         }
         if (last != null && last.startNs != nowNs) {
             final long elapsedNs = elapsedNs(last);
-            final long length = last.backlogAfter * commitNs / elapsedNs;
+            final long length = last.backlogAfter * commitNs / Math.max(elapsedNs, commitNs);
             // Writes that were not delayed only show that a commit can carry at least as much.
             commitLength = elapsedNs <= 2 * commitNs ? Math.max(commitLength, length) : length;
         }
@@ -135,6 +143,10 @@ final class CommitWindow {
             commitNs = Math.ceilDiv(commitNs + Math.min(sampleNs, 2 * commitNs), 2);
         }
         commitTimedNs = nowNs;
+        if (fastestNs == 0 || commitNs <= fastestNs || nowNs - fastestTimedNs > FASTEST_MEMORY_NS) {
+            fastestNs = commitNs;
+            fastestTimedNs = nowNs;
+        }
     }
 
     private long elapsedNs(final Cycle cycle) {
@@ -151,6 +163,7 @@ final class CommitWindow {
         backlog = 0;
         positionLast = 0;
         commitNs = 0;
+        fastestNs = 0;
         commitLength = 0;
     }
 }

@@ -80,6 +80,25 @@ class BulkWritesTest {
     }
 
     @Test
+    void commitsThatTheLoadItselfSlowsRaiseTheLimitOnlyOnceThatHasLasted() {
+        final long aloneNs = 500 * MICROSECOND;
+        log.syncNs = aloneNs;
+        new Writer(64).pausing();
+        run(SECOND / 10);
+
+        log.syncNs = 10 * aloneNs;
+        final Writer bulk = new Writer(LARGE);
+        run(CommitWindow.FASTEST_MEMORY_NS / 2);
+        final long limit = CommitWindow.SHARED_COMMITS * 2 * (aloneNs + CYCLE_NS) / NS_PER_BYTE;
+        assertTrue(log.backlogMax < limit + LARGE, "backlog=" + log.backlogMax);
+
+        run(CommitWindow.FASTEST_MEMORY_NS);
+        final long before = bulk.lengthRead;
+        run(SECOND);
+        assertTrue(bulk.lengthRead - before > BYTES_PER_SECOND / 2, "bytes=" + (bulk.lengthRead - before));
+    }
+
+    @Test
     void aWriterThatLeavesOrStopsReadingHoldsUpNobody() {
         log.syncNs = 500 * MICROSECOND;
         final Writer leaving = new Writer(LARGE);
