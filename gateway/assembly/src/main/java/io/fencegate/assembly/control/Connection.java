@@ -86,17 +86,6 @@ final class Connection {
         return connection;
     }
 
-    /** Sends a request, and waits for as long as the host works on it. */
-    Message exchange(final Request request, final Message message) throws IOException {
-        out.writeUTF(request.name());
-        message.write(out);
-        boolean isDone = false;
-        while (!isDone) {
-            isDone = in.readBoolean();
-        }
-        return Message.read(in);
-    }
-
     static String purposeOf(final Request request) {
         return request == Request.STATE || request == Request.FINAL_STATES ? PURPOSE : CHANGE_PURPOSE;
     }

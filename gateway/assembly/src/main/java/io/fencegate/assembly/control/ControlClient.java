@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,11 +25,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Thread-safe.
  */
 public final class ControlClient {
-    static final int CONNECT_TIMEOUT_MS = 2000;
-
-    /** Gives each request a thread of its own. */
-    static final Executor THREADS =
-            task -> Thread.ofPlatform().name("control-request").daemon().start(task);
+    private static final int CONNECT_TIMEOUT_MS = 2000;
 
     /** A host sends a byte every second while it works. */
     private static final int SILENCE_MAX_MS = 10_000;
@@ -82,39 +77,42 @@ public final class ControlClient {
      *     says
      */
     public Message call(final String host, final Request request, final Message message) {
-        try (Link link = newLink()) {
-            return checked(host, connect(link, host, request).exchange(request, message));
+        final HostPort first = HostPort.parse("a host", host, 0);
+        final int port = first.port() + Connection.PORT_OFFSET;
+        try (Link link = new Link(sealing)) {
+            link.connect(
+                    InetSocketAddress.createUnresolved(first.host(), port),
+                    Connection.purposeOf(request),
+                    CONNECT_TIMEOUT_MS,
+                    SILENCE_MAX_MS);
+            final Connection connection = Connection.of(link, keys, false);
+            connection.out.writeUTF(request.name());
+            message.write(connection.out);
+            boolean isDone = false;
+            while (!isDone) {
+                isDone = connection.in.readBoolean();
+            }
+            return checked(host, Message.read(connection.in));
         } catch (final WrongKeyException e) {
             throw new AssemblyException(
                     FailureKind.INVALID,
                     host + " has a different secret file, or has retired the keys or the operator's secret of this"
                             + " one; check --secret");
         } catch (final IOException e) {
-            final InetSocketAddress port = portOf(host);
             throw new AssemblyException(
                     FailureKind.UNREACHABLE,
-                    host + " does not respond: tcp=" + port.getHostString() + ":" + port.getPort() + " reason=" + e
+                    host + " does not respond: tcp=" + first.host() + ":" + port + " reason=" + e
                             + "; check that this release of fencegate server runs there, and that the port is open");
         }
     }
 
-    Link newLink() {
-        return new Link(sealing);
-    }
-
-    Connection connect(final Link link, final String host, final Request request) throws IOException {
-        link.connect(portOf(host), Connection.purposeOf(request), CONNECT_TIMEOUT_MS, SILENCE_MAX_MS);
-        return Connection.of(link, keys, false);
-    }
-
-    static InetSocketAddress portOf(final String host) {
-        final HostPort first = HostPort.parse("a host", host, 0);
-        return InetSocketAddress.createUnresolved(first.host(), first.port() + Connection.PORT_OFFSET);
-    }
-
     /** Sends a request on a thread of its own. */
     public CompletableFuture<Message> start(final String host, final Request request, final Message message) {
-        return CompletableFuture.supplyAsync(() -> call(host, request, message), THREADS);
+        return CompletableFuture.supplyAsync(() -> call(host, request, message), task -> {
+            final Thread thread = new Thread(task, "control-request");
+            thread.setDaemon(true);
+            thread.start();
+        });
     }
 
     /** Waits for a request of {@link #start}, and throws as {@link #call} does. */

@@ -28,7 +28,6 @@ public final class ControlServer implements AutoCloseable {
     private final BiFunction<Request, Message, Message> handler;
     private final Supplier<byte[]> report;
     private LinkServer server;
-    private volatile boolean isClosed;
 
     /**
      * Listens, or reports why it cannot. A host serves without the port, but then cannot take part in changes.
@@ -66,7 +65,6 @@ public final class ControlServer implements AutoCloseable {
 
     @Override
     public void close() {
-        isClosed = true;
         CloseHelper.close(server);
     }
 
@@ -77,19 +75,13 @@ public final class ControlServer implements AutoCloseable {
                 return;
             }
             final Connection connection = Connection.of(link, keys, true);
-            do {
-                final String request = connection.in.readUTF();
-                final Message message = Message.read(connection.in);
-                link.requireCurrent();
-                if (isClosed) {
-                    return;
-                }
-                respond(
-                        connection,
-                        CompletableFuture.supplyAsync(
-                                () -> handle(link, request, message),
-                                Thread.ofPlatform().name(THREAD_NAME).daemon()::start));
-            } while (link.isSealed());
+            final String request = connection.in.readUTF();
+            final Message message = Message.read(connection.in);
+            respond(
+                    connection,
+                    CompletableFuture.supplyAsync(
+                            () -> handle(link, request, message),
+                            Thread.ofPlatform().name(THREAD_NAME).daemon()::start));
         } catch (final AssemblyException | ExecutionException | InterruptedException ended) {
             // The caller reports that it got no response, as when the secret file is being replaced.
         }

@@ -6,7 +6,6 @@ import io.fencegate.assembly.control.HostList;
 import io.fencegate.assembly.control.HostSlot;
 import io.fencegate.assembly.control.HostState;
 import io.fencegate.assembly.control.Message;
-import io.fencegate.assembly.control.RepeatedRequest;
 import io.fencegate.assembly.control.Request;
 import io.fencegate.assembly.report.AssemblyException;
 import io.fencegate.assembly.report.Event;
@@ -17,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -43,7 +43,7 @@ final class HostWatch implements AutoCloseable {
     private final ControlClient client;
     private final LongSupplier idleNs;
     private final Thread thread = new Thread(this::run, "host-watch");
-    private final Map<String, RepeatedRequest> shown = new HashMap<>();
+    private final Map<String, Future<Message>> shown = new HashMap<>();
     private volatile boolean isClosed;
     private String reported = "";
 
@@ -99,7 +99,6 @@ final class HostWatch implements AutoCloseable {
                 warn(failed instanceof AssemblyException ? failed.getMessage() : FailureText.describe(failed));
             }
         }
-        keepLinksTo(List.of());
     }
 
     /** Returns whether the host waits, or has been given another place. */
@@ -188,20 +187,10 @@ final class HostWatch implements AutoCloseable {
             }
             return;
         }
-        final List<String> others = ListFollower.othersOf(own);
-        keepLinksTo(others);
         // No host is waited for, so a dead one delays no other.
-        for (final String other : others) {
-            shown.computeIfAbsent(other, _ -> new RepeatedRequest(client, other, Request.FOLLOW))
-                    .start(Message.EMPTY.with(own.list()));
-        }
-    }
-
-    private void keepLinksTo(final List<String> hosts) {
-        for (final String other : List.copyOf(shown.keySet())) {
-            if (!hosts.contains(other)) {
-                shown.remove(other).close();
-            }
+        shown.values().removeIf(Future::isDone);
+        for (final String other : ListFollower.othersOf(own)) {
+            shown.computeIfAbsent(other, idle -> client.start(other, Request.FOLLOW, Message.EMPTY.with(own.list())));
         }
     }
 
