@@ -157,6 +157,7 @@ final class BlockingWriter {
                 collect(receipts);
             }
         } finally {
+            gateway.sendDelayed();
             abandonWrites();
             isWriting = false;
         }

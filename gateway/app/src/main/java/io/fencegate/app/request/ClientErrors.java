@@ -62,8 +62,6 @@ public final class ClientErrors {
                                 ? "writes were sent but got no response, so some or all may have been accepted"
                                 : "a write was sent but got no response, so it may have been accepted",
                         noResponse);
-            case NotReachableException retried
-            when retried.getCause() instanceof LoginRefusedException refused -> loginRefused(refused);
             case NotReachableException unreachable -> unreachable(detailsOf(unreachable), directory);
             case AcknowledgedWritesLostException lost ->
                 violation("acknowledgedWritesLost", lost, "the gateway has lost acknowledged writes", VERIFY);

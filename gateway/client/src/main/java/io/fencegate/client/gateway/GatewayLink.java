@@ -203,6 +203,13 @@ public final class GatewayLink implements AutoCloseable {
         }
     }
 
+    /** Sends the writes that wait for a duty cycle, if none is certain to follow after all. */
+    public void sendDelayed() {
+        if (session != null) {
+            session.endCollecting();
+        }
+    }
+
     /**
      * Makes a writer open again if the session was not polled for a while. The session may have ended unnoticed, and a
      * write to it would be in doubt. Returns whether there was such a pause.

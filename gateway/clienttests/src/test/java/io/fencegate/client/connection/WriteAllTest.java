@@ -1,6 +1,8 @@
 package io.fencegate.client.connection;
 
+import static io.fencegate.client.connection.Background.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
@@ -10,11 +12,14 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.codecs.GatewayStreams;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
+import io.fencegate.testsupport.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
@@ -51,6 +56,22 @@ class WriteAllTest {
             assertTrue(sent > WRITES && sent < WRITES * FRAME_LENGTH_MIN / 2, "sent=" + sent);
         }
         assertEquals(LongStream.rangeClosed(1, WRITES).boxed().toList(), sequences);
+    }
+
+    @Test
+    void theRecordsBeforeAFailureOfTheInputLeaveWithoutAnotherCall(
+            final EmbeddedFencegate kit, final FencegateConnection gate) {
+        final int last = WRITES + 7;
+        final Iterator<UnsafeBuffer> failing = IntStream.iterate(1, number -> number + 1)
+                .mapToObj(number -> number > last ? null : new UnsafeBuffer(bytes("record " + number)))
+                .iterator();
+        try (FencegateClient client = FencegateClient.connect(kit.clientConfig());
+                FencedWriter writer =
+                        client.open(client.acquire("cut", MINUTE, MINUTE).grant())) {
+            assertThrows(NullPointerException.class, () -> writer.writeAll(failing, _ -> {}));
+
+            Await.until(() -> gate.read("cut").orElseThrow().text().equals("record " + last));
+        }
     }
 
     /** Returns the sum of the positions up to which the gateway has read its sessions' requests. */

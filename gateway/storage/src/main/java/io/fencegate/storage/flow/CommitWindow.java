@@ -28,7 +28,7 @@ final class CommitWindow {
     /** After this long under load, the backlog is drained so that an unloaded commit can be timed again. */
     static final long PROBE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** How long the fastest commit is remembered, because a disk may become slower. */
+    /** The fastest commit is remembered for half this time to all of it, because a disk may become slower. */
     static final long FASTEST_MEMORY_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** Beyond this many duty cycles with pending writes, later writes join the newest one. */
@@ -47,9 +47,7 @@ final class CommitWindow {
     private long commitTimedNs;
 
     /** Bulk writes that saturate the CPUs also slow an unloaded commit. A quiet client does not pay for more than twice this. */
-    private long fastestNs;
-
-    private long fastestTimedNs;
+    private final RecentMinimum fastest = new RecentMinimum(FASTEST_MEMORY_NS);
 
     /** The bytes that become durable in {@link #commitNs}. */
     private long commitLength;
@@ -85,7 +83,7 @@ final class CommitWindow {
             return false;
         }
         final long limit = isShared
-                ? SHARED_COMMITS * commitLength * Math.min(commitNs, 2 * fastestNs) / commitNs
+                ? SHARED_COMMITS * commitLength * Math.min(commitNs, 2 * fastest.get()) / commitNs
                 : Math.max(UNSHARED_LENGTH_MIN, UNSHARED_COMMITS * commitLength);
         return backlog < Math.min(limit, LENGTH_MAX);
     }
@@ -143,10 +141,7 @@ final class CommitWindow {
             commitNs = Math.ceilDiv(commitNs + Math.min(sampleNs, 2 * commitNs), 2);
         }
         commitTimedNs = nowNs;
-        if (fastestNs == 0 || commitNs <= fastestNs || nowNs - fastestTimedNs > FASTEST_MEMORY_NS) {
-            fastestNs = commitNs;
-            fastestTimedNs = nowNs;
-        }
+        fastest.add(commitNs, nowNs);
     }
 
     private long elapsedNs(final Cycle cycle) {
@@ -163,7 +158,7 @@ final class CommitWindow {
         backlog = 0;
         positionLast = 0;
         commitNs = 0;
-        fastestNs = 0;
+        fastest.clear();
         commitLength = 0;
     }
 }
