@@ -15,6 +15,7 @@ import io.fencegate.testkit.FencegateExtension;
 import io.fencegate.testsupport.Await;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -70,7 +71,8 @@ class WriteAllTest {
                         client.open(client.acquire("cut", MINUTE, MINUTE).grant())) {
             assertThrows(NullPointerException.class, () -> writer.writeAll(failing, _ -> {}));
 
-            Await.until(() -> gate.read("cut").orElseThrow().text().equals("record " + last));
+            Await.until(() -> Arrays.equals(
+                    bytes("record " + last), gate.read("cut").orElseThrow().payload()));
         }
     }
 
